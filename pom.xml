@@ -29,26 +29,28 @@
 
   <properties>
     <!-- The version of everything that is built here. -->
-    <revision>0.1.0</revision>
+    <revision>0.2.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <!-- Every version in one place. Why these: docs/decisions/0002-versions.md -->
     <scala.binary>2.13</scala.binary>
-    <pekko.version>1.7.0</pekko.version>
-    <pekko.http.version>1.3.0</pekko.http.version>
+    <pekko.version>1.7.1</pekko.version>
+    <!-- Why it differs: docs/decisions/0002-versions.md -->
+    <pekko.testkit.version>1.7.0</pekko.testkit.version>
+    <pekko.http.version>1.4.2</pekko.http.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <corretto.crypto.version>2.5.0</corretto.crypto.version>
     <!-- Of the machine that builds; where its native part does not load, the JDK's own cryptography is used. -->
     <corretto.crypto.platform>linux-x86_64</corretto.crypto.platform>
     <lazysodium.version>5.1.4</lazysodium.version>
     <jna.version>5.19.1</jna.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <jackson.version>2.21.6</jackson.version>
+    <jackson.version>2.21.9</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.18</logback.version>
+    <logback.version>1.5.38</logback.version>
     <jctools.version>4.0.5</jctools.version>
     <vavr.version>0.10.6</vavr.version>
     <json.schema.version>1.5.8</json.schema.version>
@@ -90,6 +92,8 @@
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <flatten.version>1.7.3</flatten.version>
+    <!-- Seconds that a test waits for a condition. -->
+    <test.patience>25</test.patience>
     <surefire.jvm.extra/>
     <argLine/>
   </properties>
@@ -97,11 +101,30 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-actors</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-fleet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-controller</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-sdk</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cluster-config</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-bom_${scala.binary}</artifactId><version>${pekko.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId><version>${project.version}</version></dependency>
+      <!-- Fixtures that tests of other modules use. -->
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-fleet</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-controller</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId><version>${pekko.testkit.version}</version></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-remote_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-typed_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-serialization-jackson_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-slf4j_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-http_${scala.binary}</artifactId><version>${pekko.http.version}</version></dependency>
@@ -229,7 +252,7 @@
         <plugin><groupId>org.antlr</groupId><artifactId>antlr4-maven-plugin</artifactId><version>${antlr.version}</version></plugin>
         <plugin>
           <groupId>org.xolstice.maven.plugins</groupId><artifactId>protobuf-maven-plugin</artifactId><version>0.6.1</version>
-          <configuration><protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact></configuration>
+          <configuration><checkStaleness>true</checkStaleness><protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact></configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>${surefire.version}</version>
@@ -250,7 +273,7 @@
             <argLine>@{argLine} -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djna.nosys=true ${surefire.jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- What the test kit gives an actor to start in: machines that build are busy. -->
-            <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor></systemPropertyVariables>
+            <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience></systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -265,7 +288,7 @@
             <!-- Each log has buffers of 8 MB outside the heap. Of the many that these tests start in one JVM, Pekko's streams keep some after their end. -->
             <argLine>@{argLine} -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MaxDirectMemorySize=4g -Djna.nosys=true ${surefire.jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor></systemPropertyVariables>
+            <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience></systemPropertyVariables>
           </configuration>
           <executions><execution><id>whole-networks</id><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
@@ -325,6 +348,17 @@
         <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>${flatten.version}</version>
         <configuration><flattenMode>ossrh</flattenMode><updatePomFile>true</updatePomFile><outputDirectory>${project.build.directory}</outputDirectory></configuration>
         <executions><execution><id>published-pom</id><phase>process-resources</phase><goals><goal>flatten</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Fixtures for the tests of other modules. Maven wants this jar even where tests are skipped. -->
+            <id>fixtures</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>

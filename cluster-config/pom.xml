@@ -4,74 +4,11 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-cluster-config</artifactId>
   <name>ziti-pekko cluster-config: nodes and the command line</name>
-  <packaging>jar</packaging>
-  <properties><module.name>io.zitipekko.node</module.name></properties>
-  <dependencies>
-    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-api</artifactId></dependency>
-    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-sdk</artifactId></dependency>
-    <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>${corretto.crypto.platform}</classifier></dependency>
-    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-  </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>distribution-libraries</id>
-            <phase>package</phase>
-            <goals><goal>copy-dependencies</goal></goals>
-            <configuration><includeScope>runtime</includeScope><outputDirectory>${project.build.directory}/dist/lib</outputDirectory></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>${license.plugin.version}</version>
-        <executions>
-          <execution>
-            <id>licenses-of-libraries</id>
-            <phase>package</phase>
-            <goals><goal>add-third-party</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/dist</outputDirectory>
-              <thirdPartyFilename>THIRD-PARTY.txt</thirdPartyFilename>
-              <includedScopes>compile,runtime</includedScopes>
-              <excludedGroups>io\.zitipekko</excludedGroups>
-              <!-- A library without a known license fails the build. -->
-              <failOnMissing>true</failOnMissing>
-              <sortArtifactByName>true</sortArtifactByName>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>distribution-jar</id>
-            <phase>package</phase>
-            <goals><goal>jar</goal></goals>
-            <configuration><outputDirectory>${project.build.directory}/dist/lib</outputDirectory><classifier>node</classifier></configuration>
-          </execution>
-          <execution>
-            <!-- The overlay of scenario tests, for other modules' tests. -->
-            <id>overlay-for-tests</id>
-            <phase>package</phase>
-            <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>io/zitipekko/overlay/**</include><include>io/zitipekko/command/CommandLines*</include></includes></configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
+  <packaging>pom</packaging>
+  <modules>
+    <module>node</module>
+    <module>cli</module>
+  </modules>
+  <!-- Conditions of whole networks take longer. -->
+  <properties><test.patience>60</test.patience></properties>
 </project>

@@ -7,8 +7,9 @@
   <packaging>jar</packaging>
   <properties><module.name>io.zitipekko.fuzz</module.name><fuzz.phase>integration-test</fuzz.phase></properties>
   <dependencies>
-    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cluster-config</artifactId></dependency>
-    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-actors</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-controller</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>

@@ -20,6 +20,7 @@
     <!-- The application brings these with Spring Boot's own starters, in its own versions. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>${spring.boot.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${spring.boot.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
@@ -30,8 +31,8 @@
       <id>networks-for-tests</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
-        <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cluster-config</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cluster-config</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -5,13 +5,15 @@
   <artifactId>ziti-pekko-interop-scenarios</artifactId>
   <name>ziti-pekko interop: scenarios with other people's software</name>
   <dependencies>
-    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cluster-config</artifactId></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId></dependency>
     <dependency>
       <!-- Only so that it is built first: it runs in a JVM of its own, with dependencies of its own. -->
       <groupId>io.zitipekko</groupId><artifactId>ziti-pekko-interop-java-sdk-driver</artifactId><version>1</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cluster-config</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

@@ -13,6 +13,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class PatientTests implements BeforeAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) {
-        Awaitility.setDefaultTimeout(Duration.ofSeconds(25));
+        Awaitility.setDefaultTimeout(Duration.ofSeconds(Long.getLong("ziti.test.patience", 25)));
     }
 }

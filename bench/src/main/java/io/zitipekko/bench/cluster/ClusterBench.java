@@ -13,7 +13,7 @@ import io.zitipekko.bench.process.CpuMeter;
 import io.zitipekko.bench.process.RunningProcess;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Rounds;
-import io.zitipekko.quickstart.NetworkHome;
+import io.zitipekko.local.NetworkHome;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.tls.SslContexts;

@@ -1,6 +1,6 @@
 package io.zitipekko.bench.revocation;
 
-import io.zitipekko.quickstart.LocalNetwork;
+import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;

@@ -3,7 +3,7 @@ package io.zitipekko.interop;
 import static io.zitipekko.interop.SharedNetwork.OURS;
 import static io.zitipekko.interop.SharedNetwork.SECRET;
 
-import io.zitipekko.quickstart.LocalNetwork;
+import io.zitipekko.local.LocalNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -2,10 +2,10 @@ package io.zitipekko.interop;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.local.FreePorts;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.local.NetworkHome;
 import io.zitipekko.overlay.TemporaryFolder;
-import io.zitipekko.quickstart.FreePorts;
-import io.zitipekko.quickstart.LocalNetwork;
-import io.zitipekko.quickstart.NetworkHome;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,0 +1,82 @@
+package io.zitipekko.actors.token;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.zitipekko.transport.identity.Fingerprint;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.PublicKey;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers tokens with a verified signature. The same token comes with each request and each dial, and its
+ * verification costs as much as all their other work. The digest of the whole token identifies it. Callers must check
+ * each time whether the token has expired and whether its key is still accepted. Thread-safe.
+ */
+final class VerifiedTokens {
+    /**
+     * Longer tokens are not remembered. This network's tokens have about 1500 characters; their claims need a few times
+     * as much memory.
+     */
+    private static final int LONGEST = 4096;
+
+    private final Map<String, Entry> entries;
+
+    /** @param most the maximum number of tokens; the least recently used ones are dropped first */
+    VerifiedTokens(int most) {
+        this.entries = new LinkedHashMap<>(16, 0.75f, true) {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, VerifiedTokens.Entry> eldest) {
+                return size() > most;
+            }
+        };
+    }
+
+    /**
+     * @param kid the id of the key in the token
+     * @param key the key that verified the token
+     */
+    record Entry(Fingerprint kid, PublicKey key, JWTClaimsSet claims) {}
+
+    static String digest(String token) {
+        try {
+            return Base64.getEncoder()
+                    .encodeToString(
+                            MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
+    }
+
+    @Nullable
+    Entry get(String digest) {
+        synchronized (entries) {
+            return entries.get(digest);
+        }
+    }
+
+    void put(String digest, int length, Entry entry) {
+        if (length <= LONGEST) {
+            synchronized (entries) {
+                entries.put(digest, entry);
+            }
+        }
+    }
+
+    void remove(String digest) {
+        synchronized (entries) {
+            entries.remove(digest);
+        }
+    }
+
+    int size() {
+        synchronized (entries) {
+            return entries.size();
+        }
+    }
+}

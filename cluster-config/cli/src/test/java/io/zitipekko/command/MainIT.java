@@ -1,0 +1,149 @@
+package io.zitipekko.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.local.FreePorts;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Security;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class MainIT {
+    @Test
+    void everyCommandAnswersHelp() {
+        answersHelp(Main.commandLine(), "");
+    }
+
+    private static void answersHelp(CommandLine command, String path) {
+        command.getSubcommands().forEach((name, sub) -> {
+            String words = path.isEmpty() ? name : path + " " + name;
+            StringWriter out = new StringWriter();
+            CommandLine fresh = Main.commandLine().setOut(new PrintWriter(out));
+
+            int code = fresh.execute((words + " --help").split(" "));
+
+            assertThat(code).as(words).isZero();
+            assertThat(out.toString())
+                    .as(words)
+                    .contains("Usage: " + sub.getCommandSpec().qualifiedName());
+            answersHelp(sub, words);
+        });
+    }
+
+    @Test
+    void commandsOfNodesAreTheSameWithoutTheOthers() {
+        assertThat(Main.nodes().getSubcommands()).containsOnlyKeys("controller", "router");
+        same(Main.nodes(), Main.commandLine());
+    }
+
+    @Test
+    void aNameLeadsToItsNewAddressWithinASecond() {
+        Main.main(new String[] {"--version"});
+
+        assertThat(Security.getProperty("networkaddress.cache.ttl")).isEqualTo("1");
+        assertThat(Security.getProperty("networkaddress.cache.negative.ttl")).isEqualTo("1");
+    }
+
+    private static void same(CommandLine alone, CommandLine amongAll) {
+        alone.getSubcommands().forEach((name, sub) -> {
+            CommandLine other = amongAll.getSubcommands().get(name);
+            assertThat(sub.getUsageMessage()).isEqualTo(other.getUsageMessage());
+            assertThat(sub.getSubcommands())
+                    .containsOnlyKeys(other.getSubcommands().keySet());
+            same(sub, other);
+        });
+    }
+
+    @Test
+    void whatMayBeAPasswordIsNeverPrinted() {
+        assertThat(refused(
+                        "edge",
+                        "login",
+                        "localhost:1",
+                        "-u",
+                        "admin",
+                        "-p",
+                        "-s3cret",
+                        "tr0ub4dor",
+                        "--pasword=hunter2"))
+                .contains("there is no option '--pasword'")
+                .doesNotContain("s3cret", "tr0ub4dor", "hunter2");
+        assertThat(refused("edge", "login", "localhost:1", "tr0ub4dor")).doesNotContain("tr0ub4dor");
+    }
+
+    @Test
+    void aRoleIsNoFileOfArgumentsWhereAFileHasItsName() {
+        assertThat(Files.exists(Path.of("pom.xml"))).isTrue();
+        assertThat(refused("edge", "@pom.xml")).contains("there is no command '@pom.xml'");
+    }
+
+    @Test
+    void anUnknownCommandMayBeOneOfOpenZitisCommandLine() {
+        assertThat(refused("edge", "db", "snapshot"))
+                .contains("there is no command 'db';")
+                .contains("'ziti' may have it");
+        assertThat(refused("pki", "unknown")).doesNotContain("'ziti'");
+    }
+
+    @Test
+    void nodesStartWithTheOptionsOfOpenZitisServices(@TempDir Path folder) {
+        String absent = folder.resolve("absent.yml").toString();
+
+        assertThat(failure("router", "run", absent, "--extend", "--verbose", "--log-formatter", "text"))
+                .contains("absent.yml")
+                .doesNotContain("option");
+        assertThat(failure("controller", "run", absent, "-v", "--log-formatter", "json"))
+                .contains("absent.yml")
+                .doesNotContain("option");
+        for (String node : List.of("controller", "router")) {
+            assertThat(failure(node, "run", "--cliagent=false", "--cli-agent-alias", "ctrl1", absent))
+                    .contains("absent.yml")
+                    .doesNotContain("option");
+            assertThat(failure(node, "run", "--cli-agent-addr", "unix:/tmp/ctrl1.sock", "-a", absent))
+                    .contains("absent.yml")
+                    .doesNotContain("option");
+        }
+    }
+
+    private static String failure(String... words) {
+        StringWriter err = new StringWriter();
+        assertThat(Main.nodes().setErr(new PrintWriter(err)).execute(words)).isEqualTo(1);
+        return err.toString();
+    }
+
+    private static String refused(String... words) {
+        StringWriter err = new StringWriter();
+        assertThat(Main.commandLine().setErr(new PrintWriter(err)).execute(words))
+                .isEqualTo(2);
+        return err.toString();
+    }
+
+    @Test
+    void aPasswordThatIsTooShortIsRefusedBeforeAnythingIsMade(@TempDir Path folder) throws Exception {
+        Path home = folder.resolve("home");
+        StringWriter err = new StringWriter();
+
+        int code = Main.commandLine()
+                .setErr(new PrintWriter(err))
+                .execute(
+                        "quickstart",
+                        "--once",
+                        "--home",
+                        home.toString(),
+                        "--port-base",
+                        String.valueOf(FreePorts.neighbors(3)),
+                        "-p",
+                        "abc");
+
+        assertThat(code).isNotZero();
+        assertThat(err.toString()).contains("password of 3 characters (expected: 5 to 100)");
+        try (var files = Files.walk(home)) {
+            assertThat(files.filter(Files::isRegularFile)).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.zitipekko.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scripts of the Debian package, with a folder in place of the system's and stand-ins for its programs. */
+class PackageScriptsTest {
+    @TempDir
+    Path system;
+
+    @BeforeEach
+    void aMachineWithAController() throws IOException {
+        Files.createDirectories(system.resolve("run/systemd/system"));
+        Files.createDirectories(system.resolve("var/lib/ziti-pekko"));
+        Files.createDirectories(system.resolve("etc/ziti-pekko"));
+        Files.writeString(system.resolve("etc/ziti-pekko/controller.yml"), "v: 3");
+        program("adduser", "#!/bin/sh\n");
+        program("systemctl", "#!/bin/sh\necho \"$*\" >>" + system.resolve("calls") + "\n");
+    }
+
+    private void program(String name, String text) throws IOException {
+        Path file = Files.writeString(system.resolve(name), text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private void run(String script, String... arguments) throws Exception {
+        program(
+                script,
+                Files.readString(Path.of("../../packaging/deb").resolve(script))
+                        .replace("@name@", "ziti-pekko")
+                        .replaceAll("/(run|var|etc)/", system + "/$1/"));
+        List<String> command = new ArrayList<>(List.of(system.resolve(script).toString()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder start = new ProcessBuilder(command).inheritIO();
+        start.environment().putAll(Map.of("PATH", system + ":" + System.getenv("PATH")));
+        assertThat(start.start().waitFor()).isZero();
+    }
+
+    @Test
+    void anEnabledNodeRunsAgainWhenTheRemovedPackageIsInstalledAgain() throws Exception {
+        run("preinst", "install", "0.1.0", "0.2.0");
+        run("postinst", "configure", "0.1.0");
+
+        assertThat(Files.readAllLines(system.resolve("calls")))
+                .contains("start ziti-pekko-controller.service")
+                .doesNotContain("start ziti-pekko-router.service");
+    }
+
+    @Test
+    void anUpgradeStartsNoNodeThatWasStopped() throws Exception {
+        run("preinst", "install", "0.1.0", "0.2.0");
+        run("postinst", "configure", "0.1.0");
+        Files.delete(system.resolve("calls"));
+
+        run("preinst", "upgrade", "0.2.0", "0.3.0");
+        run("postinst", "configure", "0.2.0");
+
+        assertThat(Files.readAllLines(system.resolve("calls")))
+                .contains("try-restart ziti-pekko-controller.service")
+                .noneMatch(call -> call.startsWith("start "));
+    }
+}

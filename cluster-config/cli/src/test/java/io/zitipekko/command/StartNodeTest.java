@@ -1,0 +1,290 @@
+package io.zitipekko.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.config.SmallestFiles;
+import io.zitipekko.transport.address.TransportAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script that starts a node in a container, with stand-ins for the program and for {@code sleep}. */
+class StartNodeTest {
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void programs() throws IOException {
+        Path script = Path.of("../../packaging/image/start-node.sh");
+        program("start-node", Files.readString(script).replace("@name@", "ziti-pekko"));
+        program("sleep", "#!/bin/sh\necho \"sleep $1\" >>calls\n");
+        Files.writeString(folder.resolve("password"), "secret");
+    }
+
+    private void program(String name, String text) throws IOException {
+        Path file = Files.writeString(folder.resolve(name), text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    /** A program whose first log-in fails with this message. */
+    private void firstLoginFails(String message) throws IOException {
+        program(
+                "ziti-pekko",
+                """
+                #!/bin/sh
+                echo "$1 $2" >>calls
+                [ "$2" != login ] || [ -f again ] || { touch again; echo '%s' >&2; exit 1; }
+                """
+                        .formatted(message));
+    }
+
+    private void start() throws Exception {
+        start(
+                "token",
+                Map.of(
+                        "ZITI_PEKKO_CONTROLLER", "localhost:1280",
+                        "ZITI_PEKKO_CA", "ca",
+                        "ZITI_PEKKO_ROUTER", "r1"));
+    }
+
+    private void start(String node, Map<String, String> variables) throws Exception {
+        ProcessBuilder start = new ProcessBuilder(folder.resolve("start-node").toString(), node)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        start.environment()
+                .putAll(Map.of("PATH", folder + ":" + System.getenv("PATH"), "ZITI_PEKKO_PASSWORD", "password"));
+        start.environment().putAll(variables);
+        assertThat(start.start().waitFor()).isZero();
+    }
+
+    /** A program that only writes the file of a controller. */
+    private void controllerProgram() throws IOException {
+        program(
+                "ziti-pekko",
+                """
+                #!/bin/sh
+                echo "$*" >>calls
+                [ "$1 $2" != 'create config' ] || cp smallest.yml controller.yml
+                """);
+        program("health", "#!/bin/sh\n");
+    }
+
+    private void smallestFile(String name, String address) throws IOException {
+        Files.writeString(
+                folder.resolve("smallest.yml"),
+                SmallestFiles.controller(Path.of("pki"), name, TransportAddress.parse("tls:" + address)));
+    }
+
+    private String controllerFile() throws IOException {
+        return Files.readString(folder.resolve("controller.yml"));
+    }
+
+    private List<String> calls() throws IOException {
+        return Files.readAllLines(folder.resolve("calls"));
+    }
+
+    @Test
+    void aWrongPasswordIsNotTriedAgainAtOnceBecauseThatLocksTheAdministratorOut() throws Exception {
+        firstLoginFails("log-in failed: HTTP 401 INVALID_AUTH: The authentication request failed");
+
+        start();
+
+        assertThat(Files.readAllLines(folder.resolve("calls"))).startsWith("edge login", "sleep 86400", "edge login");
+    }
+
+    @Test
+    void aControllerThatStartsLaterIsSoonAskedAgain() throws Exception {
+        firstLoginFails("cannot reach the controller");
+
+        start();
+
+        assertThat(Files.readAllLines(folder.resolve("calls")))
+                .containsExactly("edge login", "sleep 5", "edge login", "edge delete", "edge create", "edge logout");
+    }
+
+    /** The chain of a certificate is written last. */
+    @Test
+    void aControllerMakesTheCertificatesThatAPowerCutHasLeftIncomplete() throws Exception {
+        controllerProgram();
+        smallestFile("ctrl1", "a.example:1280");
+        for (String half : List.of(
+                "root-ca/certs/root-ca", "intermediate-ca/certs/intermediate-ca", "intermediate-ca/certs/ctrl1")) {
+            Path file = folder.resolve("pki/" + half + ".cert");
+            Files.createDirectories(file.getParent());
+            Files.createFile(file);
+        }
+
+        start("controller", Map.of("ZITI_PEKKO_ADDRESS", "a.example:1280"));
+
+        assertThat(calls().subList(0, 3))
+                .extracting(call -> call.replaceFirst(" --.*", ""))
+                .containsExactly("pki create root", "pki create intermediate", "pki create node");
+    }
+
+    @Test
+    void aControllerMovesToTheAddressOfItsVariable() throws Exception {
+        controllerProgram();
+        smallestFile("ctrl1", "a.example:1280");
+        start("controller", Map.of("ZITI_PEKKO_ADDRESS", "a.example:1280"));
+        String own = "  - name: own\n    bindPoints: [ { interface: 10.0.0.1:9000, address: a.example:9000 } ]\n";
+        Files.writeString(folder.resolve("controller.yml"), own, StandardOpenOption.APPEND);
+        Files.delete(folder.resolve("calls"));
+
+        start("controller", Map.of("ZITI_PEKKO_ADDRESS", "b.example:443", "ZITI_PEKKO_PORT", "1280"));
+
+        assertThat(calls())
+                .containsExactly(
+                        "pki renew --add-dns b.example,localhost pki/intermediate-ca/certs/ctrl1.chain.pem",
+                        "controller run controller.yml");
+        smallestFile("ctrl1", "b.example:443");
+        assertThat(controllerFile().replace("\"b.example:443\"", "b.example:443"))
+                .isEqualTo(
+                        Files.readString(folder.resolve("smallest.yml")).replace("0.0.0.0:443", "0.0.0.0:1280") + own);
+    }
+
+    @Test
+    void aControllerKeepsTheNetworkInterfaceThatSomebodyChose() throws Exception {
+        controllerProgram();
+        smallestFile("ctrl1", "a.example:1280");
+        start("controller", Map.of("ZITI_PEKKO_ADDRESS", "a.example:1280"));
+        Files.writeString(folder.resolve("controller.yml"), controllerFile().replace("0.0.0.0:", "10.0.0.5:"));
+
+        start("controller", Map.of("ZITI_PEKKO_ADDRESS", "b.example:443"));
+
+        assertThat(controllerFile())
+                .contains("listener: tls:10.0.0.5:443\n", "- interface: 10.0.0.5:443\n")
+                .doesNotContain("0.0.0.0", "1280");
+    }
+
+    @Test
+    void oneOfSeveralControllersMayHaveAnIpv6Address() throws Exception {
+        controllerProgram();
+        smallestFile("ctrl1", "[fd00::1]:1280");
+
+        start(
+                "controller",
+                Map.of(
+                        "ZITI_PEKKO_ADDRESS", "[fd00::1]:1280",
+                        "ZITI_PEKKO_CONTROLLERS", "[fd00::1]:1280",
+                        "ZITI_PEKKO_CLUSTER", "[fd00::1]:6262"));
+
+        assertThat(controllerFile())
+                .contains("pekko: {host: \"fd00::1\", port: 6262, others: [\"tls:[fd00::1]:1280\"]}");
+    }
+
+    @Test
+    void oneOfSeveralControllersHasItsNameAndAddressByItsPlace() throws Exception {
+        controllerProgram();
+        smallestFile("ctrl2", "outside2:443");
+        Path authority = Files.createDirectory(folder.resolve("given"));
+        for (String file : List.of("tls.crt", "tls.key", "signer.crt", "signer.key")) {
+            Files.writeString(authority.resolve(file), file);
+        }
+        Files.writeString(authority.resolve("domain"), "first.example\n");
+
+        start(
+                "controller",
+                Map.of(
+                        "ZITI_PEKKO_ADDRESS", "outside1:443,outside2:443,outside3:443",
+                        "ZITI_PEKKO_PORT", "1280",
+                        "ZITI_PEKKO_CONTROLLERS", "c1:1280,c2:1280,c3:1280",
+                        "ZITI_PEKKO_CLUSTER", "c2:6262",
+                        "ZITI_PEKKO_AUTHORITY", "given"));
+
+        assertThat(calls())
+                .as("it begins no network")
+                .containsExactly(
+                        "pki create node --pki-root pki --name ctrl2 --dns outside2,localhost,c2"
+                                + " --spiffe-id spiffe://first.example/controller/ctrl2",
+                        "create config controller --name ctrl2 --address outside2:443 -o controller.yml",
+                        "controller run controller.yml");
+        assertThat(controllerFile())
+                .contains(
+                        "  pekko: {host: \"c2\", port: 6262, others: [\"tls:c1:1280\", \"tls:c2:1280\", \"tls:c3:1280\"]}\n");
+        assertThat(folder.resolve("pki/intermediate-ca/keys/intermediate-ca.key"))
+                .hasContent("signer.key");
+    }
+
+    /** The answer to the first request came too late, and each message has another time. */
+    @Test
+    void theFirstOfSeveralControllersIsNotAskedForEverForAnAdministratorThatItHas() throws Exception {
+        controllerProgram();
+        smallestFile("c1", "c1:1280");
+        program(
+                "ziti-pekko",
+                """
+                #!/bin/sh
+                case "$1 $2" in
+                  'create config') cp smallest.yml controller.yml ;;
+                  'controller edge')
+                    echo "$1 $2" >>calls
+                    echo "$(wc -l <calls) in use by another running controller" >&2
+                    exit 1 ;;
+                  'controller run')
+                    left=200
+                    until [ -f controller.made ] || [ $left = 0 ]; do left=$((left - 1)); /bin/sleep 0.05; done ;;
+                esac
+                """);
+
+        start(
+                "controller",
+                Map.of(
+                        "ZITI_PEKKO_ADDRESS", "c1:1280,c2:1280,c3:1280",
+                        "ZITI_PEKKO_CONTROLLERS", "c1:1280,c2:1280,c3:1280",
+                        "ZITI_PEKKO_CLUSTER", "c1:6262"));
+
+        assertThat(folder.resolve("controller.made")).exists();
+        assertThat(calls()).containsExactly("controller edge", "sleep 5", "controller edge");
+    }
+
+    @Test
+    void aLoneControllerOfAnEarlierImageGetsItsPortForOthersOnce() throws Exception {
+        controllerProgram();
+        smallestFile("ctrl1", "a.example:1280");
+        start("controller", Map.of("ZITI_PEKKO_ADDRESS", "a.example:1280"));
+        Map<String, String> several = Map.of(
+                "ZITI_PEKKO_ADDRESS", "a.example:1280",
+                "ZITI_PEKKO_CONTROLLERS", "c1.net.svc:1280",
+                "ZITI_PEKKO_CLUSTER", "c1.net.svc:6262");
+
+        start("controller", several);
+        start("controller", several);
+
+        assertThat(controllerFile())
+                .as("the first release listens at 'host' without 'bind', which is no address of a pod")
+                .containsOnlyOnce(
+                        "pekko: {host: \"c1.net.svc\", port: 6262, bind: \"0.0.0.0\", others: [\"tls:c1.net.svc:1280\"]}");
+        assertThat(calls()).filteredOn(call -> call.startsWith("pki renew")).hasSize(1);
+    }
+
+    @Test
+    void aRouterAnswersHealthChecksWhateverItsFileHas() throws Exception {
+        program("ziti-pekko", "#!/bin/sh\n");
+        Files.writeString(folder.resolve("router.yml"), "v: 3\nweb:\n  - name: own\n    apis: []\n");
+        Map<String, String> variables =
+                Map.of("ZITI_PEKKO_ADDRESS", "r:3022", "ZITI_PEKKO_HEALTH", "8443", "ZITI_PEKKO_PASSWORD", "");
+
+        start("router", variables);
+        start("router", variables);
+
+        assertThat(folder.resolve("router.yml"))
+                .hasContent(
+                        """
+                v: 3
+                web:
+                  - name: health
+                    bindPoints: [ { interface: "0.0.0.0:8443", address: "r:8443" } ]
+                    apis: [ { binding: health-checks } ]
+                  - name: own
+                    apis: []
+                """);
+    }
+}

@@ -1,0 +1,44 @@
+package io.zitipekko.command.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.command.CommandLines;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.local.FreePorts;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.local.NetworkHome;
+import java.nio.file.Path;
+import java.time.Clock;
+import org.jspecify.annotations.Nullable;
+
+/** A controller of ours, at which an administrator is logged in with the command line. */
+final class AdministeredNetwork {
+    static final String PASSWORD = "edge-commands";
+
+    private AdministeredNetwork() {}
+
+    static LocalNetwork start(Path folder) {
+        NetworkHome home = new NetworkHome(folder.resolve("network"), FreePorts.neighbors(2), 1);
+        LocalNetwork network = new LocalNetwork(home, Clock.systemUTC());
+        try {
+            home.prepare();
+            network.startNewController("admin", PASSWORD);
+            network.login("admin", PASSWORD);
+            System.setProperty(SavedLogin.FOLDER, folder.toString());
+            assertThat(CommandLines.run("edge", "login", home.apiUrl(), "-u", "admin", "-p", PASSWORD, "-y"))
+                    .isZero();
+            return network;
+        } catch (RuntimeException | Error e) {
+            stop(network);
+            throw e;
+        }
+    }
+
+    /** @param network null if its start failed */
+    static void stop(@Nullable LocalNetwork network) {
+        System.clearProperty(SavedLogin.FOLDER);
+        if (network != null) {
+            network.close();
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.zitipekko.command.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.CommandLines;
+import io.zitipekko.local.LocalNetwork;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Lines of scripts that were written for OpenZiti's command line. */
+@Isolated("reads what commands print")
+class OpenZitiScriptsTest {
+    @TempDir
+    static Path folder;
+
+    private static LocalNetwork network;
+
+    @BeforeAll
+    static void start() {
+        network = AdministeredNetwork.start(folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        AdministeredNetwork.stop(network);
+    }
+
+    @Test
+    void aDeletionWithoutAConditionIsRefused() {
+        run("edge", "create", "service", "spared");
+
+        for (String empty : List.of("", " ", " limit none")) {
+            assertThat(CommandLines.run("edge", "delete", "service", "where", empty))
+                    .as("where '%s'", empty)
+                    .isNotZero();
+        }
+
+        assertThat(entity("services", "spared").path("id").asText()).isNotEmpty();
+    }
+
+    @Test
+    void aDeletionGoesOnAfterAMissingName() {
+        run("edge", "create", "service", "second");
+
+        assertThat(printed("edge", "delete", "services", "first", "second"))
+                .isEqualToNormalizingNewlines("does not exist: first\ndeleted second\n");
+
+        assertThat(entity("services", "second").isMissingNode()).isTrue();
+        assertThat(CommandLines.run("edge", "delete", "service", "id:gone"))
+                .as("an id")
+                .isNotZero();
+        assertThat(CommandLines.run("edge", "delete", "terminator", "gone"))
+                .as("a kind without names")
+                .isNotZero();
+    }
+
+    @Test
+    void aRepeatedDeletionGoesOnAfterAMissingId() {
+        run("edge", "create", "service", "left-over");
+
+        assertThat(printed("edge", "delete", "service", "id:gone", "left-over", "nobody", "--ignore-missing"))
+                .isEqualToNormalizingNewlines("does not exist: id:gone\ndeleted left-over\ndoes not exist: nobody\n");
+
+        assertThat(entity("services", "left-over").isMissingNode()).isTrue();
+        assertThat(CommandLines.run("edge", "delete", "servise", "id:gone", "--ignore-missing"))
+                .as("a kind that does not exist")
+                .isNotZero();
+    }
+
+    @Test
+    void anEmptyVariableIsRefusedAndTheNextLineOfAListIsNoPassword() throws Exception {
+        String url = network.home().apiUrl();
+        run("edge", "create", "identity", "ann");
+        InputStream before = System.in;
+        InputStream list = new ByteArrayInputStream("bob secretB\n".getBytes(StandardCharsets.UTF_8));
+        System.setIn(list);
+        try {
+            assertThat(CommandLines.refusal("edge", "login", url, "-u", "admin", "-p", "", "-y"))
+                    .contains("-p is empty");
+            assertThat(CommandLines.refusal("edge", "create", "authenticator", "updb", "ann", "ann", ""))
+                    .contains("PASSWORD is empty");
+            assertThat(CommandLines.refusal("edge", "update", "authenticator", "updb", "--identity", "", "-p", "new"))
+                    .contains("--identity is empty");
+        } finally {
+            System.setIn(before);
+        }
+        assertThat(list.available()).isEqualTo("bob secretB\n".length());
+    }
+
+    @Test
+    void theShortOptionOfAnEdgeRouterEnablesItsTunneler() {
+        run("edge", "create", "edge-router", "r1");
+
+        run("edge", "update", "edge-router", "r1", "-t", "--cost=5");
+
+        JsonNode router = entity("edge-routers", "r1");
+        assertThat(router.path("isTunnelerEnabled").asBoolean()).isTrue();
+        assertThat(router.path("cost").asInt()).isEqualTo(5);
+        assertThat(router.path("tags")).isEmpty();
+
+        run("edge", "update", "edge-router", "r1", "-t", "site=north");
+        assertThat(entity("edge-routers", "r1").path("tags").toString()).isEqualTo("{\"site\":\"north\"}");
+        assertThat(CommandLines.refusal("edge", "update", "identity", "ann", "-t", "--external-id=x"))
+                .contains("'--external-id' is an option");
+    }
+
+    @Test
+    void aRouterWithoutAnEdgeGetsATerminator() {
+        run("edge", "create", "service", "plain");
+        run("edge", "create", "transit-router", "inner");
+        String router = entity("transit-routers", "inner").path("id").asText();
+
+        run("edge", "create", "terminator", "plain", router, "tcp:localhost:80");
+        run("edge", "create", "terminator", "plain", "inner", "tcp:localhost:81");
+
+        assertThat(network.management()
+                        .list("terminators", "service.name=\"plain\"")
+                        .path("data"))
+                .extracting(each -> each.path("routerId").asText())
+                .containsExactly(router, router);
+        assertThat(CommandLines.refusal("edge", "create", "terminator", "plain", "nowhere", "tcp:localhost:80"))
+                .contains("no router has the name or id 'nowhere'");
+    }
+
+    @Test
+    void createdEntitiesGetTheirTagsByTheShortOption() {
+        run("edge", "create", "identity", "tagged", "-t", "team=web");
+        run("edge", "create", "service", "tagged", "-t", "team=web", "-e", "TRUE");
+        run("edge", "create", "service-policy", "tagged", "Dial", "-t", "team=web");
+
+        for (String collection : List.of("identities", "services", "service-policies")) {
+            assertThat(entity(collection, "tagged").path("tags").toString())
+                    .as(collection)
+                    .isEqualTo("{\"team\":\"web\"}");
+        }
+        assertThat(entity("services", "tagged").path("encryptionRequired").asBoolean())
+                .isTrue();
+    }
+
+    @Test
+    void theKindOfIdentityBeforeTheNameHasNoEffect() {
+        run("edge", "create", "identity", "user", "alice", "-a", "staff");
+        run("edge", "create", "identity", "device");
+
+        assertThat(entity("identities", "alice").path("roleAttributes").toString())
+                .isEqualTo("[\"staff\"]");
+        assertThat(entity("identities", "device").path("id").asText()).isNotEmpty();
+        assertThat(CommandLines.refusal("edge", "create", "identity", "alice", "smith"))
+                .contains("too many arguments: 'smith'");
+    }
+
+    @Test
+    void theDataAndCostsOfAnIdentityAreChanged() {
+        run("edge", "create", "identity", "host");
+        run("edge", "create", "service", "hosted");
+
+        run("edge", "update", "identity", "host", "--app-data", "site=north", "--service-costs", "hosted=7");
+
+        JsonNode host = entity("identities", "host");
+        assertThat(host.path("appData").toString()).isEqualTo("{\"site\":\"north\"}");
+        assertThat(host.path("serviceHostingCosts")
+                        .path(entity("services", "hosted").path("id").asText())
+                        .asInt())
+                .isEqualTo(7);
+    }
+
+    @Test
+    void aRouterEnrollsAgainWithoutAFileForItsToken() {
+        run("edge", "create", "edge-router", "lost");
+        String first = entity("edge-routers", "lost").path("enrollmentJwt").asText();
+
+        run("edge", "re-enroll", "edge-router", "lost");
+
+        assertThat(entity("edge-routers", "lost").path("enrollmentJwt").asText())
+                .startsWith("ey")
+                .isNotEqualTo(first);
+    }
+
+    /** Standard output of a command. */
+    private static String printed(String... words) {
+        return CommandLines.printed(() -> run(words));
+    }
+
+    private static void run(String... words) {
+        assertThat(CommandLines.run(words)).as(String.join(" ", words)).isZero();
+    }
+
+    private static JsonNode entity(String collection, String name) {
+        return network.management()
+                .list(collection, "name=\"" + name + "\"")
+                .path("data")
+                .path(0);
+    }
+}

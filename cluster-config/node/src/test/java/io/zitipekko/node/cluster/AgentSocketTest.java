@@ -1,0 +1,40 @@
+package io.zitipekko.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.zitipekko.local.LocalNetwork;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class AgentSocketTest {
+    @Test
+    void aControllerAnswersCommandsWhenTheTemporaryFilesHaveSpaceAgain() {
+        AtomicInteger attempts = new AtomicInteger();
+        AgentSocket.Folders firstFull = () -> {
+            if (attempts.getAndIncrement() < 2) {
+                throw new IOException("No space left on device");
+            }
+            return AgentFolder.create("full-in-this-test");
+        };
+
+        try (AgentSocket agent = AgentSocket.open(
+                firstFull, Duration.ofMillis(1), call -> CompletableFuture.completedFuture(new TextNode("served")))) {
+            LocalNetwork.awaitUntil("the socket is there", () -> AgentFolder.running().stream()
+                    .anyMatch(folder -> folder.nodeId().equals("full-in-this-test")
+                            && folder.socket().toFile().exists()));
+            AgentFolder folder = AgentFolder.running().stream()
+                    .filter(one -> one.nodeId().equals("full-in-this-test"))
+                    .findFirst()
+                    .orElseThrow();
+
+            assertThat(AgentSocket.call(folder, new MemberCall.ListMembers(), Duration.ofSeconds(10))
+                            .asText())
+                    .isEqualTo("served");
+        }
+        assertThat(AgentFolder.running()).noneMatch(folder -> folder.nodeId().equals("full-in-this-test"));
+    }
+}

@@ -1,0 +1,48 @@
+package io.zitipekko.node.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.config.ControllerFileReader;
+import io.zitipekko.local.FreePorts;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.local.NetworkHome;
+import io.zitipekko.node.cluster.MemberCall;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A controller without others answers OpenZiti's commands for a cluster as a cluster of one. */
+class LoneControllerTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void theCommandForANewClusterMakesTheFirstAdministrator() {
+        NetworkHome home = new NetworkHome(folder, FreePorts.neighbors(2), 1);
+        home.prepare();
+        try (LocalNetwork network = new LocalNetwork(home)) {
+            network.startController();
+            LoneController lone = new LoneController(
+                    ControllerFileReader.read(home.controllerFile()),
+                    network.controller().context());
+
+            JsonNode members = answer(lone, new MemberCall.ListMembers());
+            assertThat(members).hasSize(1);
+            assertThat(members.get(0).path("leader").asBoolean()).isTrue();
+
+            answer(lone, new MemberCall.Initialize("keeper", "of-the-keys", "Default Admin"));
+
+            assertThat(network.login("keeper", "of-the-keys").get("identities")).isNotEmpty();
+            assertThatThrownBy(() -> answer(lone, new MemberCall.Initialize("other", "of-other-keys", "Other")))
+                    .hasMessageContaining("already initialized");
+            assertThatThrownBy(() -> answer(lone, new MemberCall.Add("tls:localhost:1", true)))
+                    .hasMessageContaining("cluster.pekko");
+        }
+    }
+
+    private static JsonNode answer(LoneController lone, MemberCall call) {
+        return lone.answer(call).toCompletableFuture().join();
+    }
+}

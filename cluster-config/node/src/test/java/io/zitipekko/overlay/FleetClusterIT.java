@@ -1,0 +1,115 @@
+package io.zitipekko.overlay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.local.FreePorts;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.local.NetworkHome;
+import io.zitipekko.transport.provider.NativeCryptography;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A controller and two routers that want to join its actor cluster, which has room for one. Real node files, ports and
+ * certificates.
+ */
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
+final class FleetClusterIT {
+    private static final int ROUTERS = 2;
+    private static final int ROOM = 1;
+
+    @TempDir
+    Path folder;
+
+    private LocalNetwork network;
+    private int fleetPorts;
+
+    @BeforeEach
+    void start() throws IOException {
+        NativeCryptography.install();
+        int port = FreePorts.neighbors(2 * (ROUTERS + 1));
+        fleetPorts = port + ROUTERS + 1;
+        NetworkHome home = new NetworkHome(folder.resolve("network"), port, ROUTERS);
+        home.prepare();
+        append(
+                home.controllerFile(),
+                "fleet: {host: 127.0.0.1, port: " + fleetPorts + ", mostRouters: " + ROOM + "}\n");
+        for (int i = 0; i < ROUTERS; i++) {
+            Path file = home.routerFile(i);
+            Files.writeString(file, Files.readString(file).replaceFirst("(?m)^ctrl:", "ctrl:\n  join: cluster"));
+            append(file, "fleet: {host: 127.0.0.1, port: " + (fleetPorts + 1 + i) + "}\n");
+        }
+        network = new LocalNetwork(home);
+        network.startNewController("admin", "fleet-admin");
+        network.login("admin", "fleet-admin");
+        for (int i = 0; i < ROUTERS; i++) {
+            network.enrollRouter(i);
+            network.startRouter(i);
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        if (network != null) {
+            network.close();
+        }
+    }
+
+    private static void append(Path file, String text) throws IOException {
+        Files.writeString(file, Files.readString(file) + "\n" + text);
+    }
+
+    private Optional<RouterStatus> status(int router) {
+        String id = network.management().resolve("edge-routers", "name:" + NetworkHome.routerName(router));
+        return network.controller().context().fabric().router(new RouterId(id));
+    }
+
+    /** Whether the router's control channel goes through the cluster. Then its address is that of its fleet port. */
+    private boolean inCluster(int router) {
+        return status(router)
+                .filter(online -> online.remote().getPort() == fleetPorts + 1 + router)
+                .isPresent();
+    }
+
+    private int members() {
+        int members = 0;
+        for (int i = 0; i < ROUTERS; i++) {
+            members += inCluster(i) ? 1 : 0;
+        }
+        return members;
+    }
+
+    private void awaitFullCluster() {
+        await("as many routers as there is room for are in the cluster, and the others are online")
+                .atMost(MiniOverlay.PATIENCE.multipliedBy(2))
+                .untilAsserted(() -> {
+                    assertThat(members()).isEqualTo(ROOM);
+                    for (int i = 0; i < ROUTERS; i++) {
+                        assertThat(status(i)).isPresent();
+                    }
+                });
+    }
+
+    @Test
+    void routersJoinUpToTheLimitAndReturnAfterTheClusterWasLost() {
+        awaitFullCluster();
+        network.awaitMesh();
+
+        network.stopController();
+        network.startController();
+        network.login("admin", "fleet-admin");
+
+        awaitFullCluster();
+    }
+}

@@ -1,0 +1,80 @@
+package io.zitipekko.sdk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The examples in docs/sdk.md compile, and each fits on a screen. */
+final class ManualTest {
+    private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+    private static final int MOST_LINES = 20;
+    /** The examples leave out the imports of the JDK. */
+    private static final String JDK = Stream.of(
+                    "java.io.*",
+                    "java.net.*",
+                    "java.nio.file.*",
+                    "java.sql.*",
+                    "java.util.concurrent.CompletableFuture",
+                    "static java.nio.charset.StandardCharsets.UTF_8")
+            .map(name -> "import " + name + ";\n")
+            .collect(Collectors.joining());
+
+    @TempDir
+    Path classes;
+
+    @Test
+    void eachExampleCompiles() throws IOException {
+        List<String> examples = EXAMPLE.matcher(Files.readString(Path.of("../..", "docs", "sdk.md")))
+                .results()
+                .map(MatchResult::group)
+                .map(block -> block.substring("```java\n".length(), block.length() - 3))
+                .toList();
+        assertThat(examples).hasSizeGreaterThan(5).allSatisfy(example -> assertThat(example.lines())
+                .hasSizeLessThanOrEqualTo(MOST_LINES));
+
+        List<JavaFileObject> sources = new ArrayList<>();
+        examples.forEach(example -> sources.add(source("Example" + sources.size(), example)));
+        DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        boolean compiled = compiler.getTask(
+                        null,
+                        null,
+                        problems,
+                        List.of("-proc:none", "-d", classes.toString(), "-cp", System.getProperty("java.class.path")),
+                        null,
+                        sources)
+                .call();
+
+        assertThat(compiled).as("%s", problems.getDiagnostics()).isTrue();
+    }
+
+    private static JavaFileObject source(String name, String example) {
+        String imports =
+                example.lines().filter(line -> line.startsWith("import ")).collect(Collectors.joining("\n"));
+        String body =
+                example.lines().filter(line -> !line.startsWith("import ")).collect(Collectors.joining("\n"));
+        String text = JDK + imports + "\nclass " + name + " { void run() throws Exception {\n" + body + "\n} }";
+        return new SimpleJavaFileObject(URI.create("string:///" + name + ".java"), JavaFileObject.Kind.SOURCE) {
+            @Override
+            public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+                return text;
+            }
+        };
+    }
+}

@@ -1,8 +1,0 @@
-<configuration>
-  <appender name="STDOUT" class="ch.qos.logback.core.ConsoleAppender">
-    <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{30} - %msg%n%ex{6}</pattern></encoder>
-  </appender>
-  <logger name="org.apache.ratis" level="WARN"/>
-  <logger name="org.apache.pekko" level="WARN"/>
-  <root level="WARN"><appender-ref ref="STDOUT"/></root>
-</configuration>
