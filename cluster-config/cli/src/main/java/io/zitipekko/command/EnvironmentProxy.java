@@ -1,6 +1,7 @@
 package io.zitipekko.command;
 
 import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.dial.HttpProxy;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.InetAddress;
@@ -23,7 +24,6 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,12 +121,7 @@ final class EnvironmentProxy extends ProxySelector {
         String[] parts = authority.substring(0, end).split(":", 2);
         PasswordAuthentication user = new PasswordAuthentication(
                 decoded(parts[0]), (parts.length < 2 ? "" : decoded(parts[1])).toCharArray());
-        return Optional.of(new Authenticator() {
-            @Override
-            protected @Nullable PasswordAuthentication getPasswordAuthentication() {
-                return getRequestorType() == RequestorType.PROXY ? user : null;
-            }
-        });
+        return Optional.of(new HttpProxy.Login(user));
     }
 
     private static String decoded(String text) {

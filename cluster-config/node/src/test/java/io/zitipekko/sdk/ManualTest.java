@@ -48,6 +48,12 @@ final class ManualTest {
         assertThat(examples).hasSizeGreaterThan(5).allSatisfy(example -> assertThat(example.lines())
                 .hasSizeLessThanOrEqualTo(MOST_LINES));
 
+        assertThat(examples)
+                .as("OkHttp would dial the JVM's proxy as a service")
+                .filteredOn(example -> example.contains("new OkHttpClient"))
+                .isNotEmpty()
+                .allMatch(example -> example.contains(".proxy(Proxy.NO_PROXY)"));
+
         List<JavaFileObject> sources = new ArrayList<>();
         examples.forEach(example -> sources.add(source("Example" + sources.size(), example)));
         DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();

@@ -117,15 +117,19 @@ public final class HttpsCalls {
                 .readTimeout(timeout)
                 .writeTimeout(timeout)
                 .callTimeout(timeout)
-                .proxyAuthenticator((route, refusal) -> authorized(refusal.request(), proxy.or(() -> proxyOf(route))));
+                .proxyAuthenticator(
+                        (route, refusal) -> authorized(refusal.request(), proxy.or(() -> proxyOf(route, refusal))));
         proxy.ifPresent(way ->
                 builder.proxy(new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(way.host(), way.port()))));
         this.client = builder.build();
     }
 
-    private static Optional<HttpProxy> proxyOf(@Nullable Route route) {
+    /** OkHttp also calls this before the proxy has said anything, with a refusal and a scheme of its own making. */
+    private static Optional<HttpProxy> proxyOf(@Nullable Route route, Response refusal) {
+        boolean asked =
+                refusal.challenges().stream().anyMatch(wanted -> wanted.scheme().equalsIgnoreCase("Basic"));
         return route != null && route.proxy().address() instanceof InetSocketAddress address
-                ? Optional.of(HttpProxy.of(address))
+                ? Optional.of(asked ? HttpProxy.of(address) : HttpProxy.beforeChallenge(address))
                 : Optional.empty();
     }
 
@@ -332,7 +336,7 @@ public final class HttpsCalls {
      * The library requires a trust manager in addition to the context. It is needed only for pinned certificates, which
      * are not used here.
      */
-    private static final class TrustOfTheContext implements X509TrustManager {
+    static final class TrustOfTheContext implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String authType) {
             throw new IllegalStateException("the SSL context decides about trust");

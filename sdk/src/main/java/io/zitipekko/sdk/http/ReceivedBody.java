@@ -42,7 +42,8 @@ final class ReceivedBody implements Flow.Subscription {
 
     private record Head(int statusCode, HttpHeaders headers, Version version) implements HttpResponse.ResponseInfo {}
 
-    private record Answer<T>(HttpRequest request, Head head, T body) implements HttpResponse<T> {
+    private record Answer<T>(HttpRequest request, Head head, Optional<SSLSession> sslSession, T body)
+            implements HttpResponse<T> {
         @Override
         public int statusCode() {
             return head.statusCode();
@@ -56,11 +57,6 @@ final class ReceivedBody implements Flow.Subscription {
         @Override
         public HttpHeaders headers() {
             return head.headers();
-        }
-
-        @Override
-        public Optional<SSLSession> sslSession() {
-            return Optional.empty();
         }
 
         @Override
@@ -93,6 +89,8 @@ final class ReceivedBody implements Flow.Subscription {
                 response.code(),
                 HttpHeaders.of(response.headers().toMultimap(), (name, value) -> true),
                 response.protocol() == Protocol.HTTP_2 ? Version.HTTP_2 : Version.HTTP_1_1);
+        Optional<SSLSession> tls = Optional.ofNullable(response.networkResponse())
+                .map(sent -> sent.request().tag(SSLSession.class));
         try {
             HttpResponse.BodySubscriber<T> subscriber = handler.apply(head);
             subscriber
@@ -100,7 +98,7 @@ final class ReceivedBody implements Flow.Subscription {
                     .whenCompleteAsync(
                             (body, failure) -> {
                                 if (failure == null) {
-                                    read.complete(new Answer<>(request, head, body));
+                                    read.complete(new Answer<>(request, head, tls, body));
                                 } else {
                                     read.completeExceptionally(failure);
                                 }

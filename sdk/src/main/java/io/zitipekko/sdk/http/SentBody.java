@@ -6,6 +6,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import okhttp3.MediaType;
@@ -13,7 +14,7 @@ import okhttp3.RequestBody;
 import okio.BufferedSink;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the body of a request of the JDK's client. Asks for one buffer at a time. */
+/** Sends the body of a request of the JDK's client. Asks for one buffer at a time, and sends it at once. */
 final class SentBody extends RequestBody {
     /** A buffer, the end, or a failure. */
     private record Part(@Nullable ByteBuffer bytes, @Nullable Throwable failure) {}
@@ -92,10 +93,18 @@ final class SentBody extends RequestBody {
             }
         });
         Flow.Subscription subscription = subscribed.join();
+        boolean streamed = contentLength() < 0;
+        // The JDK's publisher of an input stream waits for the next buffer before it returns from a request for one.
+        Executor requests = streamed ? HttpsCalls.threads() : Runnable::run;
+        CompletableFuture<Void> requested = CompletableFuture.completedFuture(null);
         boolean whole = false;
         try {
+            if (streamed) {
+                // The server need not wait for the first buffer to get the headers.
+                sink.flush();
+            }
             while (!whole) {
-                subscription.request(1);
+                requested = requested.thenRunAsync(() -> requestOne(subscription), requests);
                 Part part = parts.take();
                 if (part.failure() != null) {
                     throw new IOException("the request's body cannot be read: " + part.failure(), part.failure());
@@ -103,6 +112,7 @@ final class SentBody extends RequestBody {
                 whole = part.bytes() == null;
                 if (part.bytes() != null) {
                     sink.write(part.bytes());
+                    sink.flush();
                 }
             }
         } catch (InterruptedException e) {
@@ -112,6 +122,14 @@ final class SentBody extends RequestBody {
             if (!whole) {
                 subscription.cancel();
             }
+        }
+    }
+
+    private void requestOne(Flow.Subscription subscription) {
+        try {
+            subscription.request(1);
+        } catch (RuntimeException | Error e) {
+            parts.add(new Part(null, e));
         }
     }
 }

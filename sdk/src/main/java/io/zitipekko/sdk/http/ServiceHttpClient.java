@@ -17,6 +17,7 @@ import java.net.http.WebSocket;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -26,11 +27,15 @@ import java.util.concurrent.TimeoutException;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import okhttp3.Call;
 import okhttp3.Callback;
 import okhttp3.ConnectionPool;
 import okhttp3.Dispatcher;
 import okhttp3.Dns;
+import okhttp3.Headers;
+import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
@@ -38,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The JDK's type of HTTP client with sockets of one's own, which the JDK's implementation does not accept. OkHttp makes
- * the calls. As by default in the JDK, the client follows no redirects, has no cookies, and trusts the JVM's
- * authorities. Thread-safe.
+ * the calls. As by default in the JDK, the client follows no redirects, has no cookies, and uses the JVM's default
+ * {@link SSLContext}. Thread-safe.
  */
 @Internal
 public final class ServiceHttpClient extends HttpClient {
@@ -47,6 +52,7 @@ public final class ServiceHttpClient extends HttpClient {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final OkHttpClient client;
+    private final SSLContext tls;
     private final Duration patience;
 
     /** @param dns gives the address with which the sockets connect */
@@ -56,6 +62,7 @@ public final class ServiceHttpClient extends HttpClient {
 
     ServiceHttpClient(SocketFactory sockets, Dns dns, Duration patience) {
         this.patience = patience;
+        this.tls = defaultTls();
         Dispatcher dispatcher = new Dispatcher(HttpsCalls.threads());
         dispatcher.setMaxRequests(Integer.MAX_VALUE);
         dispatcher.setMaxRequestsPerHost(Integer.MAX_VALUE);
@@ -65,12 +72,31 @@ public final class ServiceHttpClient extends HttpClient {
                 .connectionPool(new ConnectionPool(Integer.MAX_VALUE, 30, TimeUnit.SECONDS))
                 .socketFactory(sockets)
                 .dns(dns)
+                .sslSocketFactory(tls.getSocketFactory(), new HttpsCalls.TrustOfTheContext())
+                .addNetworkInterceptor(ServiceHttpClient::notingTls)
                 .proxy(Proxy.NO_PROXY)
                 .followRedirects(false)
                 .connectTimeout(Duration.ZERO)
                 .readTimeout(Duration.ZERO)
                 .writeTimeout(Duration.ZERO)
                 .build();
+    }
+
+    private static SSLContext defaultTls() {
+        try {
+            return SSLContext.getDefault();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("the JVM's default TLS context cannot be made", e);
+        }
+    }
+
+    /** Only an interceptor sees the connection. The response carries its session to {@link ReceivedBody}. */
+    private static Response notingTls(Interceptor.Chain chain) throws IOException {
+        Request.Builder request = chain.request().newBuilder();
+        if (Objects.requireNonNull(chain.connection()).socket() instanceof SSLSocket socket) {
+            request.tag(SSLSession.class, socket.getSession());
+        }
+        return chain.proceed(request.build());
     }
 
     @Override
@@ -164,8 +190,8 @@ public final class ServiceHttpClient extends HttpClient {
                         request.bodyPublisher()
                                 .filter(body -> body.contentLength() != 0)
                                 .map(SentBody::new)
-                                .orElseGet(() -> SentBody.emptyFor(request.method())));
-        request.headers().map().forEach((name, values) -> values.forEach(value -> translated.addHeader(name, value)));
+                                .orElseGet(() -> SentBody.emptyFor(request.method())))
+                .headers(headers(request));
         if (request.expectContinue()) {
             translated.header("Expect", "100-continue");
         }
@@ -174,6 +200,20 @@ public final class ServiceHttpClient extends HttpClient {
             translated.header("Accept-Encoding", "identity");
         }
         return translated.build();
+    }
+
+    /** The JDK allows letters beyond ASCII. OkHttp takes them only without any check. */
+    private static Headers headers(HttpRequest request) {
+        Headers.Builder headers = new Headers.Builder();
+        request.headers().map().forEach((name, values) -> {
+            for (String value : values) {
+                if (value.chars().anyMatch(c -> (c < ' ' && c != '\t') || c == 0x7f)) {
+                    throw new IllegalArgumentException("header '" + name + "' has a control character in its value");
+                }
+                headers.addUnsafeNonAscii(name, value);
+            }
+        });
+        return headers.build();
     }
 
     // ---- settings
@@ -213,11 +253,7 @@ public final class ServiceHttpClient extends HttpClient {
 
     @Override
     public SSLContext sslContext() {
-        try {
-            return SSLContext.getDefault();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("the JVM has no TLS", e);
-        }
+        return tls;
     }
 
     @Override

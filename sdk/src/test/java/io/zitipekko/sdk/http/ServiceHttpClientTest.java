@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -22,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Flow;
@@ -167,6 +170,51 @@ class ServiceHttpClientTest {
             // A connection may come back a moment after its answer.
             assertThat(connections.get()).isBetween(calls, calls + calls / 2);
         }
+    }
+
+    @Test
+    void eachPartOfAStreamedRequestIsSentAtOnce() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                PipedOutputStream events = new PipedOutputStream()) {
+            InputStream body = new PipedInputStream(events);
+            try (Socket connection = sent(server, to(server).POST(BodyPublishers.ofInputStream(() -> body)))) {
+                BufferedReader received = lines(connection);
+                assertThat(received.lines().takeWhile(line -> !line.isEmpty())).contains("Transfer-Encoding: chunked");
+
+                for (String event : List.of("one", "two")) {
+                    events.write(event.getBytes(UTF_8));
+                    events.flush();
+                    assertThat(List.of(received.readLine(), received.readLine()))
+                            .containsExactly("3", event);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aHeaderMayHaveLettersBeyondAscii() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket connection = sent(server, to(server).header("City", "Zürich"))) {
+            assertThat(lines(connection).lines().takeWhile(line -> !line.isEmpty()))
+                    .contains("City: Zürich");
+        }
+    }
+
+    private static HttpRequest.Builder to(ServerSocket server) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.getLocalPort()));
+    }
+
+    /** The server's end of a request that gets no response. */
+    private static Socket sent(ServerSocket server, HttpRequest.Builder request) throws IOException {
+        var unused = new ServiceHttpClient(SocketFactory.getDefault(), Dns.SYSTEM)
+                .sendAsync(request.build(), BodyHandlers.discarding());
+        server.setSoTimeout(25_000);
+        return server.accept();
+    }
+
+    private static BufferedReader lines(Socket connection) throws IOException {
+        connection.setSoTimeout(25_000);
+        return new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
     }
 
     private interface Task {

@@ -10,17 +10,25 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.setup.Setup;
+import org.apache.pekko.dispatch.Dispatchers;
+import org.apache.pekko.stream.KillSwitch;
+import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP proxy that connects to others on request (CONNECT). It also looks up their names.
@@ -35,7 +43,7 @@ public record HttpProxy(String host, int port, Optional<String> authorization) {
                 host, port, Optional.of("Basic " + Base64.getEncoder().encodeToString(both)));
     }
 
-    /** A proxy of the JVM. Its {@link Authenticator} knows the credentials, as for the JDK's own connections. */
+    /** A proxy of the JVM that has asked for a password. The JVM's {@link Authenticator} knows it. */
     public static HttpProxy of(InetSocketAddress address) {
         String host = address.getHostString();
         int port = address.getPort();
@@ -46,16 +54,42 @@ public record HttpProxy(String host, int port, Optional<String> authorization) {
                 : of(host, port, user.getUserName(), new String(user.getPassword()));
     }
 
+    /**
+     * A proxy of the JVM that has not asked for a password yet. It gets none, because an application's authenticator may
+     * give the password of another server to everyone. Only a {@link Login} is known to be meant for the proxy.
+     */
+    public static HttpProxy beforeChallenge(InetSocketAddress address) {
+        return Authenticator.getDefault() instanceof Login
+                ? of(address)
+                : new HttpProxy(address.getHostString(), address.getPort(), Optional.empty());
+    }
+
+    /** A default authenticator with the password that the user has given for the proxy. Servers do not get it. */
+    public static final class Login extends Authenticator {
+        private final PasswordAuthentication user;
+
+        public Login(PasswordAuthentication user) {
+            this.user = user;
+        }
+
+        @Override
+        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+            return getRequestorType() == RequestorType.PROXY ? user : null;
+        }
+    }
+
     /** Makes an actor system dial TLS addresses through a proxy. Pass it to {@code ActorSystem.create}. */
     public static final class Choice extends Setup {
         private final BiFunction<String, Integer, Optional<HttpProxy>> proxies;
+        private final boolean usesAuthenticator;
 
         /** One proxy for all addresses. */
         public Choice(HttpProxy proxy) {
-            this((host, port) -> Optional.of(proxy));
+            this((host, port) -> Optional.of(proxy), false);
         }
 
-        private Choice(BiFunction<String, Integer, Optional<HttpProxy>> proxies) {
+        private Choice(BiFunction<String, Integer, Optional<HttpProxy>> proxies, boolean usesAuthenticator) {
+            this.usesAuthenticator = usesAuthenticator;
             this.proxies = proxies;
         }
 
@@ -64,7 +98,7 @@ public record HttpProxy(String host, int port, Optional<String> authorization) {
          * {@code https.proxyHost}, {@code https.proxyPort} and {@code http.nonProxyHosts}.
          */
         public static Choice ofTheJvm() {
-            return new Choice(Choice::chosenByTheJvm);
+            return new Choice(Choice::chosenByTheJvm, true);
         }
 
         private static Optional<HttpProxy> chosenByTheJvm(String host, int port) {
@@ -77,7 +111,7 @@ public record HttpProxy(String host, int port, Optional<String> authorization) {
                     .findFirst()
                     .filter(proxy -> proxy.type() == Proxy.Type.HTTP)
                     .map(proxy -> (InetSocketAddress) proxy.address())
-                    .map(HttpProxy::of);
+                    .map(HttpProxy::beforeChallenge);
         }
     }
 
@@ -88,14 +122,52 @@ public record HttpProxy(String host, int port, Optional<String> authorization) {
     public static Flow<ByteString, ByteString, CompletionStage<TcpConnection>> dial(
             ClassicActorSystemProvider system, String host, int port, Duration timeout, Optional<LocalInterface> from) {
         TcpDialer dialer = TcpDialer.get(system);
-        return system.classicSystem()
-                .settings()
-                .setup()
-                .get(Choice.class)
-                .flatMap(choice -> choice.proxies.apply(host, port))
-                .map(proxy -> BidiFlow.fromGraph(new ProxyTunnel(proxy, host, port))
-                        .join(dialer.dial(proxy.host, proxy.port, timeout, from), Keep.right()))
-                .orElseGet(() -> dialer.dial(host, port, timeout, from));
+        Optional<Choice> choice = system.classicSystem().settings().setup().get(Choice.class);
+        HttpProxy proxy =
+                choice.flatMap(chosen -> chosen.proxies.apply(host, port)).orElse(null);
+        if (proxy == null) {
+            return dialer.dial(host, port, timeout, from);
+        }
+        var toProxy = dialer.dial(proxy.host, proxy.port, timeout, from);
+        Function<HttpProxy, Flow<ByteString, ByteString, CompletionStage<TcpConnection>>> tunnel =
+                way -> BidiFlow.fromGraph(new ProxyTunnel(way, host, port)).join(toProxy, Keep.right());
+        if (!choice.get().usesAuthenticator || proxy.authorization.isPresent() || Authenticator.getDefault() == null) {
+            return tunnel.apply(proxy);
+        }
+        return Flow.fromMaterializer((materializer, attributes) ->
+                        Flow.completionStageFlow(proxy.afterChallenge(system, toProxy, host, port, timeout)
+                                .thenApply(tunnel)))
+                .mapMaterializedValue(made -> made.thenCompose(asked -> asked).thenCompose(connected -> connected));
+    }
+
+    /**
+     * This proxy, with the authenticator's password if it asks for one. Many proxies close the connection after a 407, so
+     * the question has a connection of its own. The dial that follows reports all other failures.
+     */
+    private CompletionStage<HttpProxy> afterChallenge(
+            ClassicActorSystemProvider system,
+            Flow<ByteString, ByteString, ?> toProxy,
+            String server,
+            int serverPort,
+            Duration timeout) {
+        CompletableFuture<Done> connected = new CompletableFuture<>();
+        KillSwitch question = Source.<ByteString>never()
+                .via(BidiFlow.fromGraph(new ProxyTunnel(this, server, serverPort, connected))
+                        .join(toProxy))
+                .viaMat(KillSwitches.single(), Keep.right())
+                .to(Sink.ignore())
+                .run(system);
+        return connected
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .handleAsync(
+                        (done, failure) -> {
+                            question.abort(new CancellationException("the proxy has responded"));
+                            return failure != null && failure.getCause() instanceof ProxyTunnel.PasswordWanted
+                                    ? of(InetSocketAddress.createUnresolved(host, port))
+                                    : this;
+                        },
+                        // An authenticator may wait for its user.
+                        system.classicSystem().dispatchers().lookup(Dispatchers.DefaultBlockingDispatcherId()));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.zitipekko.transport.dial;
 
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.apache.pekko.Done;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.BidiShape;
@@ -12,6 +13,7 @@ import org.apache.pekko.stream.stage.AbstractOutHandler;
 import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks a proxy for a connection, and passes bytes on once there is one.
@@ -34,6 +36,16 @@ import org.apache.pekko.util.ByteString;
 final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
     private static final int MAX_ANSWER = 16 << 10;
     private static final ByteString END = ByteString.fromString("\r\n\r\n");
+    private static final Pattern BASIC = Pattern.compile("(?im)^Proxy-Authenticate:(.*,)?[ \\t]*Basic\\b");
+
+    /** The cause of a refusal with status 407 and the scheme Basic. */
+    static final class PasswordWanted extends Exception {
+        private static final long serialVersionUID = 1;
+
+        PasswordWanted() {
+            super("the proxy wants a user name and a password");
+        }
+    }
 
     private final Inlet<ByteString> in = Inlet.create("ProxyTunnel.in");
     private final Outlet<ByteString> toProxy = Outlet.create("ProxyTunnel.toProxy");
@@ -159,10 +171,12 @@ final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, Byt
                 }
                 return;
             }
-            String status =
-                    answer.take(end).decodeString(StandardCharsets.ISO_8859_1).split("\r\n", 2)[0];
+            String head = answer.take(end).decodeString(StandardCharsets.ISO_8859_1);
+            String status = head.split("\r\n", 2)[0];
             if (!status.matches("HTTP/1\\.[01] 2\\d\\d.*")) {
-                refuse("it answered '" + status + "'");
+                boolean asks = status.matches("HTTP/1\\.[01] 407.*")
+                        && BASIC.matcher(head).find();
+                refuse("it answered '" + status + "'", asks ? new PasswordWanted() : null);
                 return;
             }
             connected = true;
@@ -189,7 +203,11 @@ final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, Byt
         }
 
         private void refuse(String why) {
-            DialException refusal = new DialException(target, "proxy " + proxy + " does not connect: " + why, null);
+            refuse(why, null);
+        }
+
+        private void refuse(String why, @Nullable Exception cause) {
+            DialException refusal = new DialException(target, "proxy " + proxy + " does not connect: " + why, cause);
             whenConnected.completeExceptionally(refusal);
             failStage(refusal);
         }
