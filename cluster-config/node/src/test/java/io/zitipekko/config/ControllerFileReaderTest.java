@@ -646,6 +646,20 @@ final class ControllerFileReaderTest {
     }
 
     @Test
+    void refusesAHostToWhichPekkoCannotSend() throws IOException {
+        for (String host : List.of("ctrl_2", "ctrl.2nd", "-ctrl", "a..b", "1:2")) {
+            refused(withPekko("{host: '" + host + "', port: 1}"), "cluster.pekko.host: '" + host + "'", "underscore");
+            refused(
+                    withPekko("{host: c1, port: 1}") + "\nfleet: {host: '" + host + "', port: 2}",
+                    "fleet.host: '" + host + "'");
+        }
+        assertThat(read(withPekko("{host: 2nd-ctrl.example, port: 1, bind: ctrl_2}"))
+                        .cluster()
+                        .hostInAddresses())
+                .isEqualTo("2nd-ctrl.example");
+    }
+
+    @Test
     void refusesAnAddressThatOtherControllersCouldNotUse() {
         refused(withPekko("{port: 6264}"), "cluster.pekko.host is missing");
         refused(withPekko("{host: c1}"), "cluster.pekko.port is missing");

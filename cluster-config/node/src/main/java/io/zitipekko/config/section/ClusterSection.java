@@ -24,7 +24,6 @@ public final class ClusterSection {
     private static final String[] TIMES = {"heartbeatTimeout", "electionTimeout", "applyTimeout"};
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofMinutes(5);
-    static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]{1,253}|[0-9A-Fa-f:.]+");
 
     private ClusterSection() {}
 
@@ -61,9 +60,9 @@ public final class ClusterSection {
         Section cluster = found.orElseThrow();
         requireName(cluster, identity, SpiffeId.controller(trustDomain, nodeId), certificates);
         return new ControllerFile.Cluster(
-                Optional.of(host(own.get(), "host").orElseThrow(() -> own.get().missing("host"))),
+                Optional.of(MemberHost.host(own.get())),
                 own.get().integer("port", 1, 65535).orElseThrow(() -> own.get().missing("port")),
-                host(own.get(), "bind"),
+                MemberHost.bind(own.get()),
                 cluster.bool("preferredLeader").orElse(false),
                 timing(cluster),
                 own.get().texts("others").stream()
@@ -77,14 +76,6 @@ public final class ClusterSection {
         } catch (IllegalArgumentException e) {
             throw own.wrong("others", text, "tls:HOST:PORT for each of the other controllers");
         }
-    }
-
-    private static Optional<String> host(Section section, String key) {
-        Optional<String> host = section.text(key).map(String::strip);
-        if (host.isPresent() && !HOST.matcher(host.get()).matches()) {
-            throw section.wrong(key, host.get(), "a host name or an address, without a port");
-        }
-        return host;
     }
 
     /** The other controllers accept only certificates that name a controller, so this one could never join them. */

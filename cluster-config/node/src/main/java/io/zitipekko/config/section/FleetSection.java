@@ -36,16 +36,8 @@ public final class FleetSection {
 
     private static FleetPort port(Section fleet) {
         return new FleetPort(
-                host(fleet, "host").orElseThrow(() -> fleet.missing("host")),
+                MemberHost.host(fleet),
                 fleet.integer("port", 1, 65535).orElseThrow(() -> fleet.missing("port")),
-                host(fleet, "bind"));
-    }
-
-    private static Optional<String> host(Section section, String key) {
-        Optional<String> host = section.text(key).map(String::strip);
-        if (host.isPresent() && !ClusterSection.HOST.matcher(host.get()).matches()) {
-            throw section.wrong(key, host.get(), "a host name or an address, without a port");
-        }
-        return host;
+                MemberHost.bind(fleet));
     }
 }
