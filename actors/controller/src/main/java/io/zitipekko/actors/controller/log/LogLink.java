@@ -135,6 +135,12 @@ final class LogLink implements ModelLog, ModelLog.Listener {
         return started == null || failure.isDone() ? OptionalLong.empty() : started.unstored();
     }
 
+    @Override
+    public boolean stopped() {
+        ModelLog started = log;
+        return started != null && started.stopped();
+    }
+
     private static CompletionStage<Void> notStarted() {
         return CompletableFuture.failedFuture(
                 new ModelException(ModelException.Kind.NO_LEADER, "model log is not running"));

@@ -38,6 +38,8 @@ final class LogWatch implements AutoCloseable {
     private OptionalLong unstored = OptionalLong.empty();
 
     private boolean hung;
+    /** Whether the log had stopped at the last look. */
+    private boolean stopped;
     /** Set when the log has failed. */
     private @Nullable NewStart next;
 
@@ -78,6 +80,13 @@ final class LogWatch implements AutoCloseable {
     }
 
     void lookAtEntries() {
+        // The log of a removed controller stops, too. That reason arrives before the next look, and is the one to show.
+        if (stopped) {
+            link.failed(
+                    new ModelLogException(
+                            "the Raft log stopped after an error: see the lines before this one, then restart this controller"));
+        }
+        stopped = link.stopped();
         OptionalLong last = unstored;
         unstored = link.unstored();
         boolean hangs = unstored.isPresent() && unstored.equals(last);

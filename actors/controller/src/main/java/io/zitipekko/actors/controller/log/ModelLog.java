@@ -56,6 +56,11 @@ public interface ModelLog extends AutoCloseable {
         return OptionalLong.empty();
     }
 
+    /** Whether the log has stopped without {@link #close}. Its {@link Listener} does not hear of each such stop. */
+    default boolean stopped() {
+        return false;
+    }
+
     /** Releases all resources. Blocks until that is done. */
     @Override
     void close();

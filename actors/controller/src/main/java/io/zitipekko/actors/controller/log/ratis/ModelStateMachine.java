@@ -115,6 +115,10 @@ final class ModelStateMachine extends BaseStateMachine {
         closing = true;
     }
 
+    boolean isClosing() {
+        return closing;
+    }
+
     @Override
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
         super.initialize(server, groupId, raftStorage);
@@ -344,9 +348,6 @@ final class ModelStateMachine extends BaseStateMachine {
         if (!closing && !allServers) {
             // Only an election stops a single log: the others answered that this member is not in their list.
             listener.removed();
-        } else if (!closing) {
-            listener.failed(new ModelLogException(
-                    "model log stopped by itself: see the lines before this one, then start this controller again"));
         }
     }
 }

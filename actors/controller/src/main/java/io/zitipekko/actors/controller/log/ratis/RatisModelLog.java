@@ -406,6 +406,15 @@ public final class RatisModelLog implements ModelLog {
         }
     }
 
+    /** Ratis stops after any fault of the thread that applies entries and purges the log, and tells nobody. */
+    @Override
+    public boolean stopped() {
+        return !stateMachine.isClosing()
+                && division()
+                        .map(log -> log.getInfo().getLifeCycleState().isClosingOrClosed())
+                        .orElse(true);
+    }
+
     /** Empty when the log is closed. */
     private Optional<RaftServer.Division> division() {
         try {

@@ -14,6 +14,8 @@ import org.apache.ratis.util.TimeDuration;
 
 /** The settings of Ratis, with their reasons. */
 final class RatisProperties {
+    private static final TimeDuration NEVER = TimeDuration.valueOf(10_000, TimeUnit.DAYS);
+
     private RatisProperties() {}
 
     static RaftProperties of(ModelLogSettings settings, Path raftDir) {
@@ -42,8 +44,12 @@ final class RatisProperties {
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(1));
             RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(5));
         }
+        // A leader that has lost its quorum waits this long before it runs again, and no member with a shorter log can
+        // win meanwhile. A leader also steps down after a JVM pause of this length, which is of no use without others.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+                properties, settings.alone() ? NEVER : time(settings.timing().electionMax()));
         // A laptop that sleeps or a paused virtual machine must not end the log.
-        RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(10_000, TimeUnit.DAYS));
+        RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         // With this option a starting member learns from the leader which entries it must apply first.
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
         // A new member may take long to load a big snapshot, and makes no progress meanwhile.
@@ -77,10 +83,11 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.setPurgeGap(properties, 64);
     }
 
+    /** The default pools have no bound. Those with a bound never start a second thread, whatever their size. */
     private static void threads(RaftProperties properties) {
-        RaftServerConfigKeys.ThreadPool.setClientSize(properties, 2);
-        RaftServerConfigKeys.ThreadPool.setServerSize(properties, 4);
-        RaftServerConfigKeys.ThreadPool.setProxySize(properties, 2);
+        RaftServerConfigKeys.ThreadPool.setClientSize(properties, 1);
+        RaftServerConfigKeys.ThreadPool.setServerSize(properties, 1);
+        RaftServerConfigKeys.ThreadPool.setProxySize(properties, 1);
     }
 
     private static TimeDuration time(Duration duration) {
