@@ -8,7 +8,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.nio.channels.DatagramChannel;
-import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -80,8 +79,17 @@ public final class UdpSocket
 
     private static final Duration NEXT_TRY = Duration.ofMillis(100);
 
-    /** @param peer the receiver or sender */
-    public record Datagram(InetSocketAddress peer, ByteString data) {}
+    /**
+     * A datagram in either direction.
+     *
+     * @param peer the receiver or sender
+     * @param local our address to which it came, or from which it leaves; null for that of the socket
+     */
+    public record Datagram(InetSocketAddress peer, ByteString data, @Nullable InetAddress local) {
+        public Datagram(InetSocketAddress peer, ByteString data) {
+            this(peer, data, null);
+        }
+    }
 
     /**
      * An open socket.
@@ -96,74 +104,60 @@ public final class UdpSocket
     private final FlowShape<Datagram, Datagram> shape = FlowShape.of(in, out);
     private final ActorSystem system;
     private final InetSocketAddress local;
-    /** The only peer; null for a socket with many. */
-    private final @Nullable InetSocketAddress server;
+    /** The addresses of the only peer; empty for a socket with many. */
+    private final List<InetSocketAddress> servers;
 
-    private UdpSocket(ActorSystem system, InetSocketAddress local, @Nullable InetSocketAddress server) {
+    private UdpSocket(ActorSystem system, InetSocketAddress local, List<InetSocketAddress> servers) {
         this.system = system;
         this.local = local;
-        this.server = server;
+        this.servers = servers;
     }
 
     /** A flow that opens one socket per materialization. */
     public static Flow<Datagram, Datagram, CompletionStage<Bound>> bind(ActorSystem system, InetSocketAddress local) {
-        return Flow.fromGraph(new UdpSocket(system, local, null));
+        return local.getAddress().isAnyLocalAddress() && LinuxUdp.isUsable()
+                ? WildcardUdpSocket.bind(local)
+                : Flow.fromGraph(new UdpSocket(system, local, List.of()));
     }
 
     /**
      * A flow that exchanges datagrams with one server. It drops those of others, and fails when the server's machine
-     * tells that nobody listens there.
+     * tells that nobody listens there. The materialized value names the address that is tried first.
      *
-     * @param server {@code 0.0.0.0} and {@code ::} stand for this machine
+     * @param addresses of the server, tried {@linkplain UdpServer in turn}. {@code 0.0.0.0} and {@code ::} stand for this machine
      * @param local our own address; empty for any
      */
     public static Flow<ByteString, ByteString, CompletionStage<TcpConnection>> to(
-            ActorSystem system, InetSocketAddress server, Optional<InetSocketAddress> local) {
-        boolean v4 = server.getAddress() instanceof Inet4Address;
-        InetSocketAddress own = local.orElseGet(() -> new InetSocketAddress(v4 ? "0.0.0.0" : "::", 0));
-        // A server of this machine answers from its own address, never from 0.0.0.0.
-        InetSocketAddress peer = server.getAddress().isAnyLocalAddress()
-                ? new InetSocketAddress(v4 ? "127.0.0.1" : "::1", server.getPort())
-                : server;
+            ActorSystem system, List<InetAddress> addresses, int port, Optional<InetSocketAddress> local) {
+        List<InetSocketAddress> servers = UdpServer.reachable(addresses, local).stream()
+                // A server of this machine answers from its own address, never from 0.0.0.0.
+                .map(address -> address.isAnyLocalAddress()
+                        ? new InetSocketAddress(address instanceof Inet4Address ? "127.0.0.1" : "::1", port)
+                        : new InetSocketAddress(address, port))
+                .toList();
+        InetSocketAddress first = servers.get(0);
         return Flow.of(ByteString.class)
-                .map(data -> new Datagram(peer, data))
-                .viaMat(Flow.fromGraph(new UdpSocket(system, own, peer)), Keep.right())
-                .filter(datagram -> datagram.peer().equals(peer))
+                .map(data -> new Datagram(first, data))
+                .viaMat(
+                        Flow.fromGraph(new UdpSocket(system, local.orElseGet(() -> new InetSocketAddress(0)), servers)),
+                        Keep.right())
                 .map(Datagram::data)
-                .mapMaterializedValue(bound -> bound.thenApply(ours -> new TcpConnection(peer, ours.address())));
+                .mapMaterializedValue(bound -> bound.thenApply(ours -> new TcpConnection(first, ours.address())));
     }
 
-    /**
-     * The first address of a server to which this machine has a route; without a route, the first one.
-     *
-     * @param local our own address; empty for any
-     */
-    public static InetAddress reachable(List<InetAddress> addresses, Optional<InetSocketAddress> local) {
-        InetAddress first = addresses.get(0);
-        return addresses.size() == 1
-                ? first
-                : addresses.stream()
-                        .filter(address -> local.isPresent()
-                                ? local.get().getAddress() instanceof Inet4Address == address instanceof Inet4Address
-                                : hasRoute(address))
-                        .findFirst()
-                        .orElse(first);
-    }
-
-    private static boolean hasRoute(InetAddress address) {
-        try (DatagramChannel trial = DatagramChannel.open()) {
-            // This sends nothing, and any port will do.
-            trial.connect(new InetSocketAddress(address, 9));
-            return true;
-        } catch (IOException | UnsupportedAddressTypeException e) {
-            return false;
-        }
-    }
-
-    /** A flow that fails, for a server without an address. */
-    public static Flow<ByteString, ByteString, CompletionStage<TcpConnection>> failed(Throwable reason) {
-        return Flow.fromSinkAndSource(Sink.<ByteString>cancelled(), Source.<ByteString>failed(reason))
+    /** A flow that fails, in place of a socket that cannot be opened. */
+    public static <T, M> Flow<T, T, CompletionStage<M>> failed(Throwable reason) {
+        return Flow.fromSinkAndSource(Sink.<T>cancelled(), Source.<T>failed(reason))
                 .mapMaterializedValue(nothing -> CompletableFuture.failedFuture(reason));
+    }
+
+    static void warnOfDrop(InetSocketAddress socket, Datagram datagram, Exception reason) {
+        LOG.warn(
+                "UDP port {}: a datagram of {} bytes to {} was dropped, and later ones are without a message: {}",
+                socket.getPort(),
+                datagram.data().size(),
+                TlsPeer.text(datagram.peer()),
+                reason.toString());
     }
 
     @Override
@@ -203,6 +197,7 @@ public final class UdpSocket
         private final CompletableFuture<Bound> bound;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
         private final ArrayDeque<Datagram> arrived = new ArrayDeque<>();
+        private final @Nullable UdpServer server = servers.isEmpty() ? null : new UdpServer(servers);
         private int waiting;
         private InetSocketAddress address = local;
         private KeptChannel kept = new KeptChannel();
@@ -219,6 +214,10 @@ public final class UdpSocket
                 @Override
                 public void onPush() {
                     Datagram datagram = grab(in);
+                    if (server != null) {
+                        server.sending(datagram.data());
+                        datagram = new Datagram(server.address(), datagram.data());
+                    }
                     try {
                         if (trySend(datagram)) {
                             pull(in);
@@ -229,7 +228,7 @@ public final class UdpSocket
                                     stageActor().ref());
                         }
                     } catch (PortUnreachableException e) {
-                        failStage(e);
+                        refused();
                     }
                 }
             });
@@ -281,13 +280,7 @@ public final class UdpSocket
                 // The end of a socket is told or repaired by itself.
                 if (!warned && channel.isOpen()) {
                     warned = true;
-                    LOG.warn(
-                            "UDP port {}: a datagram of {} bytes to {} was dropped, and later ones are without a"
-                                    + " message: {}",
-                            address.getPort(),
-                            size,
-                            TlsPeer.text(datagram.peer()),
-                            e.toString());
+                    warnOfDrop(address, datagram, e);
                 }
                 return true;
             }
@@ -300,11 +293,17 @@ public final class UdpSocket
                 tries = 0;
                 stageActor().watch(sent._1());
                 address = opened.localAddress();
-                if (server == null || connect(server)) {
+                if (server == null || connect(server.address())) {
                     bound.complete(new Bound(address, closed));
-                    pullOnce();
+                    resume();
                 }
             } else if (message instanceof Udp.Received received) {
+                if (server != null) {
+                    if (!received.sender().equals(server.address())) {
+                        return;
+                    }
+                    server.settle();
+                }
                 int size = received.data().size() + OVERHEAD;
                 if (waiting + size <= MOST_WAITING) {
                     arrived.add(new Datagram(received.sender(), received.data()));
@@ -328,7 +327,13 @@ public final class UdpSocket
             } else if (message instanceof Terminated && server != null) {
                 socket = null;
                 // Pekko's actor ends when it reads the error, and does not pass it on.
-                failStage(new PortUnreachableException("nobody listens at UDP port " + TlsPeer.text(server)));
+                if (server.moveOn()) {
+                    address = local;
+                    open();
+                } else {
+                    failStage(new PortUnreachableException(
+                            "nobody listens at UDP port " + TlsPeer.text(server.address())));
+                }
             } else if (message instanceof Terminated) {
                 socket = null;
                 // The address becomes free when Pekko's selector runs next, and another socket makes it run.
@@ -337,6 +342,27 @@ public final class UdpSocket
                 LOG.warn("UDP port {}: the socket has ended and is opened again", address.getPort());
                 system.stop(sent._1());
                 open();
+            }
+        }
+
+        /** The socket is open. Sends what another address of the server has refused. */
+        private void resume() {
+            try {
+                if (server != null) {
+                    for (ByteString data : server.undelivered()) {
+                        trySend(new Datagram(server.address(), data));
+                    }
+                }
+                pullOnce();
+            } catch (PortUnreachableException e) {
+                refused();
+            }
+        }
+
+        /** Ends the socket, as Pekko's actor does when it is the one that gets the error. */
+        private void refused() {
+            if (socket != null) {
+                system.stop(socket);
             }
         }
 

@@ -1,5 +1,7 @@
 package io.zitipekko.transport.dial;
 
+import org.junit.jupiter.api.Assumptions;
+import java.net.BindException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -132,7 +134,7 @@ final class UdpSocketTest {
         try (DatagramSocket server = new DatagramSocket(0, LOOPBACK)) {
             sender = Source.<ByteString>queue(1, OverflowStrategy.dropNew())
                     .viaMat(
-                            UdpSocket.to(system, (InetSocketAddress) server.getLocalSocketAddress(), Optional.empty()),
+                            UdpSocket.to(system, List.of(LOOPBACK), server.getLocalPort(), Optional.empty()),
                             Keep.both())
                     .toMat(Sink.ignore(), Keep.both())
                     .run(system);
@@ -158,7 +160,7 @@ final class UdpSocketTest {
         try (DatagramSocket server = new DatagramSocket(new InetSocketAddress(loopback, 0))) {
             CompletionStage<ByteString> answer = Source.single(ByteString.fromString("hello"))
                     .concat(Source.maybe())
-                    .via(UdpSocket.to(system, new InetSocketAddress(any, server.getLocalPort()), Optional.empty()))
+                    .via(UdpSocket.to(system, List.of(InetAddress.getByName(any)), server.getLocalPort(), Optional.empty()))
                     .runWith(Sink.head(), system);
             DatagramPacket arrived = new DatagramPacket(new byte[10], 10);
             server.setSoTimeout((int) PATIENCE.toMillis());
@@ -174,9 +176,9 @@ final class UdpSocketTest {
         InetAddress v4 = InetAddress.getByName("127.0.0.1");
         InetAddress v6 = InetAddress.getByName("::1");
 
-        assertThat(UdpSocket.reachable(List.of(v4, v6), Optional.of(new InetSocketAddress(v6, 0))))
-                .isEqualTo(v6);
-        assertThat(UdpSocket.reachable(List.of(v4, v6), Optional.empty())).isEqualTo(v4);
+        assertThat(UdpServer.reachable(List.of(v4, v6), Optional.of(new InetSocketAddress(v6, 0))))
+                .containsExactly(v6);
+        assertThat(UdpServer.reachable(List.of(v4, v6), Optional.empty())).containsExactly(v4, v6);
     }
 
     @Test
@@ -206,5 +208,55 @@ final class UdpSocketTest {
         }
 
         assertThat(waited).isBetween(1, 2_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, ::1", "::1, 127.0.0.1"})
+    void theFirstDatagramReachesAServerAtTheSecondAddressOfItsName(String first, String second) throws Exception {
+        List<InetAddress> addresses = List.of(InetAddress.getByName(first), InetAddress.getByName(second));
+        try (DatagramSocket server = new DatagramSocket(new InetSocketAddress(second, 0));
+                DatagramSocket refusing = new DatagramSocket(null)) {
+            keepRefusing(refusing, new InetSocketAddress(first, server.getLocalPort()));
+            CompletionStage<ByteString> answer = Source.single(ByteString.fromString("hello"))
+                    .concat(Source.maybe())
+                    .via(UdpSocket.to(system, addresses, server.getLocalPort(), Optional.empty()))
+                    .runWith(Sink.head(), system);
+            DatagramPacket arrived = new DatagramPacket(new byte[10], 10);
+            server.setSoTimeout((int) PATIENCE.toMillis());
+            server.receive(arrived);
+            server.send(arrived);
+
+            assertThat(answer.toCompletableFuture()).succeedsWithin(PATIENCE).isEqualTo(ByteString.fromString("hello"));
+        }
+    }
+
+    /** Keeps other tests from the port. A socket that is connected to itself refuses everybody else. */
+    private static void keepRefusing(DatagramSocket socket, InetSocketAddress address) throws IOException {
+        try {
+            socket.bind(address);
+        } catch (BindException taken) {
+            Assumptions.abort("another program has the port at the other address");
+        }
+        socket.connect(address);
+    }
+
+    @Test
+    void aServerThatHasAnsweredIsNotLeftForItsNextAddress() {
+        UdpServer server = new UdpServer(List.of(new InetSocketAddress("127.0.0.1", 1), new InetSocketAddress("::1", 1)));
+        server.sending(ByteString.fromString("pay"));
+        server.settle();
+
+        assertThat(server.moveOn()).isFalse();
+        assertThat(server.undelivered()).isEmpty();
+    }
+
+    @Test
+    void aPortOnAllAddressesThatIsTakenIsToldWithTheReason() throws Exception {
+        try (DatagramSocket other = new DatagramSocket(0, LOOPBACK)) {
+            assertThat(opened(new InetSocketAddress(other.getLocalPort())))
+                    .failsWithin(PATIENCE)
+                    .withThrowableThat()
+                    .withMessageContaining("another process uses the port");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.tunnel.host;
 
+import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.actors.router.circuit.TcpEnd;
 import io.zitipekko.actors.router.dial.EgressDial;
 import io.zitipekko.actors.router.dial.EgressDialer;
@@ -111,9 +112,9 @@ public final class TunnelDialer implements EgressDialer {
                         .handle((addresses, unknown) -> unknown == null
                                 ? UdpSocket.to(
                                         system.classicSystem(),
-                                        new InetSocketAddress(UdpSocket.reachable(addresses, source), server.port()),
+                                        addresses, server.port(),
                                         source)
-                                : UdpSocket.failed(unknown))
+                                : UdpSocket.<ByteString, TcpConnection>failed(unknown))
                         .thenCompose(flow -> ServerConnection.join(system, server, flow, local, circuit))
                 : ServerConnection.join(
                         system,

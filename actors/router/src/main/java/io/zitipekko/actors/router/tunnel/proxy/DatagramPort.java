@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.tunnel.proxy;
 
+import java.net.InetAddress;
 import io.zitipekko.actors.router.tunnel.proxy.ServiceDials.Client;
 import io.zitipekko.transport.dial.UdpSocket;
 import io.zitipekko.transport.dial.UdpSocket.Datagram;
@@ -57,7 +58,7 @@ final class DatagramPort {
     private final Duration idle;
     private final int mostSenders;
     /** The one that has been silent longest comes first. */
-    private final Map<InetSocketAddress, Sender> senders =
+    private final Map<Client, Sender> senders =
             Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true));
 
     private boolean full;
@@ -110,11 +111,17 @@ final class DatagramPort {
     }
 
     private void arrived(Datagram datagram) {
-        Sender sender = senders.get(datagram.peer());
         Sink<Datagram, NotUsed> out = answers;
         InetSocketAddress port = address;
-        if (sender == null && out != null && port != null && hasRoom()) {
-            sender = connect(new Client("udp", datagram.peer(), port), out);
+        if (out == null || port == null) {
+            return;
+        }
+        InetAddress asked = datagram.local();
+        Client client =
+                new Client("udp", datagram.peer(), asked == null ? port : new InetSocketAddress(asked, port.getPort()));
+        Sender sender = senders.get(client);
+        if (sender == null && hasRoom()) {
+            sender = connect(client, asked, out);
         }
         if (sender != null) {
             sender.heard = System.nanoTime();
@@ -137,9 +144,9 @@ final class DatagramPort {
                     service,
                     mostSenders);
         }
-        Map.Entry<InetSocketAddress, Sender> silent;
+        Map.Entry<Client, Sender> silent;
         synchronized (senders) {
-            Iterator<Map.Entry<InetSocketAddress, Sender>> all =
+            Iterator<Map.Entry<Client, Sender>> all =
                     senders.entrySet().iterator();
             if (!all.hasNext()) {
                 return true;
@@ -153,35 +160,35 @@ final class DatagramPort {
         try {
             silent.getValue().queue.fail(new IllegalStateException("a new sender needs the place"));
         } catch (IllegalStateException ended) {
-            LOG.debug("service {}: the circuit of {} has just ended by itself", service, silent.getKey());
+            LOG.debug("service {}: the circuit of {} has just ended by itself", service, silent.getKey().address());
         }
         return true;
     }
 
-    private Sender connect(Client client, Sink<Datagram, NotUsed> out) {
+    private Sender connect(Client client, @Nullable InetAddress asked, Sink<Datagram, NotUsed> out) {
         Pair<BoundedSourceQueue<ByteString>, CompletionStage<org.apache.pekko.Done>> started = Source.<ByteString>queue(
                         MOST_WAITING)
                 .via(BidiFlow.<ByteString, ByteString>bidirectionalIdleTimeout(idle)
                         .join(circuits.apply(client)))
-                .map(data -> new Datagram(client.address(), data))
+                .map(data -> new Datagram(client.address(), data, asked))
                 .watchTermination(Keep.both())
                 // A failure must not reach the socket, which other senders use.
                 .recoverWith(Throwable.class, Source::empty)
                 .to(out)
                 .run(streams);
         Sender sender = new Sender(started.first());
-        senders.put(client.address(), sender);
+        senders.put(client, sender);
         long since = System.nanoTime();
         started.second().whenComplete((done, failure) -> {
             Duration left = failure == null ? Duration.ZERO : TRIES_EVERY.minusNanos(System.nanoTime() - since);
             if (left.isNegative() || left.isZero()) {
-                senders.remove(client.address(), sender);
+                senders.remove(client, sender);
             } else {
                 system.classicSystem()
                         .scheduler()
                         .scheduleOnce(
                                 left,
-                                () -> senders.remove(client.address(), sender),
+                                () -> senders.remove(client, sender),
                                 system.classicSystem().dispatcher());
             }
         });

@@ -1,5 +1,9 @@
 package io.zitipekko.actors.router.tunnel.proxy;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import java.util.Arrays;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -42,6 +46,44 @@ final class DatagramPortTest {
                 sender.setSoTimeout(100);
                 await().until(() -> isAnswered(sender, port.address()));
             }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aPortOnAllAddressesAnswersFromTheOneThatWasAsked() throws Exception {
+        OpenPort port = new DatagramPort(
+                        kit.system(),
+                        "dns",
+                        client -> Flow.of(ByteString.class)
+                                .map(data -> ByteString.fromArray(client.port().getAddress().getAddress())),
+                        Duration.ofMinutes(5),
+                        10)
+                .open(new InetSocketAddress(0))
+                .toCompletableFuture()
+                .get();
+
+        try (DatagramSocket sender = new DatagramSocket()) {
+            for (String host : List.of("127.0.0.1", "127.0.0.2", "::1")) {
+                InetSocketAddress asked = new InetSocketAddress(host, port.address().getPort());
+                DatagramPacket answer = new DatagramPacket(new byte[20], 20);
+                sender.setSoTimeout(25_000);
+                sender.send(new DatagramPacket(new byte[0], 0, asked));
+                sender.receive(answer);
+
+                assertThat(answer.getSocketAddress()).isEqualTo(asked);
+                assertThat(Arrays.copyOf(answer.getData(), answer.getLength()))
+                        .as("the address that the host is told")
+                        .isEqualTo(asked.getAddress().getAddress());
+            }
+        }
+    }
+
+    @Test
+    void aClosedPortOnAllAddressesCanBeOpenedAgainAtOnce() throws Exception {
+        InetSocketAddress address = new InetSocketAddress(ownAddress().getPort());
+        for (int i = 0; i < 5; i++) {
+            open(address).close().toCompletableFuture().get(25, TimeUnit.SECONDS);
         }
     }
 

@@ -1,0 +1,97 @@
+package io.zitipekko.transport.dial;
+
+import io.zitipekko.transport.dial.UdpSocket.Bound;
+import io.zitipekko.transport.dial.UdpSocket.Datagram;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.tls.TlsPeer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.stream.OverflowStrategy;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.SourceQueueWithComplete;
+
+/**
+ * A {@link UdpSocket} on all addresses of this machine. Clients drop an answer that comes from another address than the
+ * one they asked, so its datagrams have a {@link Datagram#local local address}. Each socket has a thread that receives.
+ * It never back-pressures: a datagram for which the system has no room is dropped.
+ */
+final class WildcardUdpSocket {
+
+    /** More wait in the system's buffer, until that is full. */
+    private static final int MOST_WAITING = 16;
+
+    private final LinuxUdp socket;
+    private final InetSocketAddress address;
+    private boolean warned;
+
+    private WildcardUdpSocket(InetSocketAddress wanted) throws IOException {
+        this.socket = LinuxUdp.open(wanted.getPort());
+        this.address = new InetSocketAddress(wanted.getAddress(), socket.port());
+    }
+
+    static Flow<Datagram, Datagram, CompletionStage<Bound>> bind(InetSocketAddress wanted) {
+        return Flow.fromMaterializer((streams, attributes) -> open(wanted))
+                .mapMaterializedValue(opened -> opened.thenCompose(bound -> bound));
+    }
+
+    private static Flow<Datagram, Datagram, CompletionStage<Bound>> open(InetSocketAddress wanted) {
+        try {
+            WildcardUdpSocket opened = new WildcardUdpSocket(wanted);
+            return Flow.fromSinkAndSourceCoupledMat(
+                    Sink.<Datagram>foreach(opened::send),
+                    Source.<Datagram>queue(MOST_WAITING, OverflowStrategy.backpressure()),
+                    (sent, arrived) -> CompletableFuture.completedFuture(opened.start(arrived)));
+        } catch (IOException e) {
+            return UdpSocket.failed(new IllegalStateException(
+                    "UDP address " + TlsPeer.text(wanted) + " cannot be opened: " + Explanation.of(e)));
+        }
+    }
+
+    private Bound start(SourceQueueWithComplete<Datagram> arrived) {
+        CompletableFuture<Done> ended =
+                arrived.watchCompletion().exceptionally(failure -> Done.done()).toCompletableFuture();
+        CompletableFuture<Done> closed = new CompletableFuture<>();
+        var unused = ended.thenRun(socket::wake);
+        Thread reader = new Thread(
+                () -> {
+                    try {
+                        receive(arrived, ended);
+                    } catch (IOException | RuntimeException e) {
+                        arrived.fail(e);
+                    } finally {
+                        socket.close();
+                        closed.complete(Done.done());
+                    }
+                },
+                "ziti-udp-" + address.getPort());
+        reader.setDaemon(true);
+        reader.start();
+        return new Bound(address, closed);
+    }
+
+    private void receive(SourceQueueWithComplete<Datagram> arrived, CompletableFuture<Done> ended) throws IOException {
+        while (!ended.isDone()) {
+            Datagram datagram = socket.receive();
+            if (datagram != null) {
+                CompletableFuture.anyOf(arrived.offer(datagram).toCompletableFuture(), ended)
+                        .join();
+            }
+        }
+    }
+
+    private void send(Datagram datagram) {
+        try {
+            socket.send(datagram);
+        } catch (IOException e) {
+            if (!warned) {
+                warned = true;
+                UdpSocket.warnOfDrop(address, datagram, e);
+            }
+        }
+    }
+}
