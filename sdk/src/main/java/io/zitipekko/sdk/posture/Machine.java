@@ -1,18 +1,9 @@
 package io.zitipekko.sdk.posture;
 
-import io.zitipekko.sdk.posture.MachineState.ProcessState;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -22,31 +13,25 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reads the state of this machine. Blocks.
- *
- * <p>The operating system may hide the programs of other users. Linux shows them to root only. The signer of a program
- * is not checked.
  */
 final class Machine {
     private static final Logger LOG = LoggerFactory.getLogger(Machine.class);
     private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})(?:\\.(\\d{1,9}))?");
     private static final int LONGEST_WINDOWS_ANSWER = 1000;
 
-    private record HashOf(FileTime modified, long size, String hash) {}
-
-    private final Map<Path, HashOf> hashes = new HashMap<>();
+    private final RunningPrograms running = new RunningPrograms();
     private final String osType = osType(System.getProperty("os.name", ""));
     private final String osVersion =
             version(osType.startsWith("Windows") ? windowsVersion() : System.getProperty("os.version", ""));
 
     /** @param programs paths of the programs that posture checks ask for */
     synchronized MachineState look(Set<String> programs) {
-        return new MachineState(osType, osVersion, domain(System.getenv()), macAddresses(), processes(programs));
+        return new MachineState(osType, osVersion, domain(System.getenv()), macAddresses(), running.look(programs));
     }
 
     static String osType(String name) {
@@ -115,56 +100,6 @@ final class Machine {
         } catch (SocketException e) {
             LOG.debug("the network interfaces cannot be read: {}", e.getMessage());
             return List.of();
-        }
-    }
-
-    private List<ProcessState> processes(Set<String> programs) {
-        if (programs.isEmpty()) {
-            return List.of();
-        }
-        Set<String> running = ProcessHandle.allProcesses()
-                .flatMap(process -> process.info().command().stream())
-                .map(Machine::comparable)
-                .collect(Collectors.toSet());
-        List<ProcessState> states = new ArrayList<>();
-        for (String program : new TreeSet<>(programs)) {
-            boolean runs = running.contains(comparable(program));
-            states.add(new ProcessState(program, runs, runs ? hash(Path.of(program)) : ""));
-        }
-        return states;
-    }
-
-    /** Compares paths without regard to case, like OpenZiti's SDKs. */
-    private static String comparable(String path) {
-        return path.toLowerCase(Locale.ROOT);
-    }
-
-    private String hash(Path file) {
-        try {
-            FileTime modified = Files.getLastModifiedTime(file);
-            long size = Files.size(file);
-            HashOf known = hashes.get(file);
-            if (known == null || !known.modified().equals(modified) || known.size() != size) {
-                known = new HashOf(modified, size, sha512(file));
-                hashes.put(file, known);
-            }
-            return known.hash();
-        } catch (IOException e) {
-            LOG.debug("{} cannot be read: {}", file, e.getMessage());
-            return "";
-        }
-    }
-
-    private static String sha512(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-512");
-            byte[] part = new byte[64 << 10];
-            for (int read = in.read(part); read >= 0; read = in.read(part)) {
-                digest.update(part, 0, read);
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-512", e);
         }
     }
 }

@@ -1,13 +1,12 @@
 package io.zitipekko.transport.dial;
 
-import org.junit.jupiter.api.Assumptions;
-import java.net.BindException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.transport.dial.UdpSocket.Bound;
 import io.zitipekko.transport.dial.UdpSocket.Datagram;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -33,6 +32,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.SourceQueueWithComplete;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -160,7 +160,8 @@ final class UdpSocketTest {
         try (DatagramSocket server = new DatagramSocket(new InetSocketAddress(loopback, 0))) {
             CompletionStage<ByteString> answer = Source.single(ByteString.fromString("hello"))
                     .concat(Source.maybe())
-                    .via(UdpSocket.to(system, List.of(InetAddress.getByName(any)), server.getLocalPort(), Optional.empty()))
+                    .via(UdpSocket.to(
+                            system, List.of(InetAddress.getByName(any)), server.getLocalPort(), Optional.empty()))
                     .runWith(Sink.head(), system);
             DatagramPacket arrived = new DatagramPacket(new byte[10], 10);
             server.setSoTimeout((int) PATIENCE.toMillis());
@@ -242,7 +243,8 @@ final class UdpSocketTest {
 
     @Test
     void aServerThatHasAnsweredIsNotLeftForItsNextAddress() {
-        UdpServer server = new UdpServer(List.of(new InetSocketAddress("127.0.0.1", 1), new InetSocketAddress("::1", 1)));
+        UdpServer server =
+                new UdpServer(List.of(new InetSocketAddress("127.0.0.1", 1), new InetSocketAddress("::1", 1)));
         server.sending(ByteString.fromString("pay"));
         server.settle();
 

@@ -1,6 +1,5 @@
 package io.zitipekko.actors.router.tunnel.host;
 
-import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.actors.router.circuit.TcpEnd;
 import io.zitipekko.actors.router.dial.EgressDial;
 import io.zitipekko.actors.router.dial.EgressDialer;
@@ -12,6 +11,7 @@ import io.zitipekko.actors.router.tunnel.config.AppData;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.dial.UdpSocket;
 import io.zitipekko.transport.edge.EdgeHeader;
@@ -110,10 +110,7 @@ public final class TunnelDialer implements EgressDialer {
         CompletionStage<PeerData> connected = datagrams
                 ? dialer.addresses(server.host())
                         .handle((addresses, unknown) -> unknown == null
-                                ? UdpSocket.to(
-                                        system.classicSystem(),
-                                        addresses, server.port(),
-                                        source)
+                                ? UdpSocket.to(system.classicSystem(), addresses, server.port(), source)
                                 : UdpSocket.<ByteString, TcpConnection>failed(unknown))
                         .thenCompose(flow -> ServerConnection.join(system, server, flow, local, circuit))
                 : ServerConnection.join(

@@ -1,9 +1,9 @@
 package io.zitipekko.actors.router.tunnel.proxy;
 
-import java.net.InetAddress;
 import io.zitipekko.actors.router.tunnel.proxy.ServiceDials.Client;
 import io.zitipekko.transport.dial.UdpSocket;
 import io.zitipekko.transport.dial.UdpSocket.Datagram;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
@@ -58,8 +58,7 @@ final class DatagramPort {
     private final Duration idle;
     private final int mostSenders;
     /** The one that has been silent longest comes first. */
-    private final Map<Client, Sender> senders =
-            Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true));
+    private final Map<Client, Sender> senders = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true));
 
     private boolean full;
     private volatile @Nullable Sink<Datagram, NotUsed> answers;
@@ -146,8 +145,7 @@ final class DatagramPort {
         }
         Map.Entry<Client, Sender> silent;
         synchronized (senders) {
-            Iterator<Map.Entry<Client, Sender>> all =
-                    senders.entrySet().iterator();
+            Iterator<Map.Entry<Client, Sender>> all = senders.entrySet().iterator();
             if (!all.hasNext()) {
                 return true;
             }
@@ -160,7 +158,10 @@ final class DatagramPort {
         try {
             silent.getValue().queue.fail(new IllegalStateException("a new sender needs the place"));
         } catch (IllegalStateException ended) {
-            LOG.debug("service {}: the circuit of {} has just ended by itself", service, silent.getKey().address());
+            LOG.debug(
+                    "service {}: the circuit of {} has just ended by itself",
+                    service,
+                    silent.getKey().address());
         }
         return true;
     }

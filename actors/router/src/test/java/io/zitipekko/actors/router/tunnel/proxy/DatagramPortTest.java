@@ -1,9 +1,5 @@
 package io.zitipekko.actors.router.tunnel.proxy;
 
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import java.util.Arrays;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +12,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +24,8 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 final class DatagramPortTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -56,7 +56,8 @@ final class DatagramPortTest {
                         kit.system(),
                         "dns",
                         client -> Flow.of(ByteString.class)
-                                .map(data -> ByteString.fromArray(client.port().getAddress().getAddress())),
+                                .map(data -> ByteString.fromArray(
+                                        client.port().getAddress().getAddress())),
                         Duration.ofMinutes(5),
                         10)
                 .open(new InetSocketAddress(0))
@@ -65,7 +66,8 @@ final class DatagramPortTest {
 
         try (DatagramSocket sender = new DatagramSocket()) {
             for (String host : List.of("127.0.0.1", "127.0.0.2", "::1")) {
-                InetSocketAddress asked = new InetSocketAddress(host, port.address().getPort());
+                InetSocketAddress asked =
+                        new InetSocketAddress(host, port.address().getPort());
                 DatagramPacket answer = new DatagramPacket(new byte[20], 20);
                 sender.setSoTimeout(25_000);
                 sender.send(new DatagramPacket(new byte[0], 0, asked));
