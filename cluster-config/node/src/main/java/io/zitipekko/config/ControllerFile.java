@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.transport.address.ListeningInterface;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -86,7 +87,8 @@ public record ControllerFile(
             Timeouts timeouts,
             Optional<OidcOptions> oidc,
             MetricsOptions metrics,
-            List<WebPage> pages) {
+            List<WebPage> pages,
+            TlsVersions tlsVersions) {
         public WebServer(
                 String name,
                 List<BindPoint> bindPoints,
@@ -95,7 +97,7 @@ public record ControllerFile(
                 Timeouts timeouts,
                 Optional<OidcOptions> oidc,
                 MetricsOptions metrics) {
-            this(name, bindPoints, identity, bindings, timeouts, oidc, metrics, List.of());
+            this(name, bindPoints, identity, bindings, timeouts, oidc, metrics, List.of(), TlsVersions.BOTH);
         }
     }
 

@@ -9,6 +9,7 @@ import io.zitipekko.config.ControllerFile.Cluster;
 import io.zitipekko.config.ControllerFile.WebServer;
 import io.zitipekko.config.section.ClusterSection;
 import io.zitipekko.config.section.EventsSection;
+import io.zitipekko.config.section.FixedLimits;
 import io.zitipekko.config.section.FleetSection;
 import io.zitipekko.config.section.KeyFetchSection;
 import io.zitipekko.config.section.OidcSection;
@@ -65,7 +66,6 @@ public final class ControllerFileReader {
 
     private static final Pattern LOCAL = Pattern.compile("localhost|127\\..*|::1|0:0:0:0:0:0:0:1");
     private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9._-]{1,253}");
-    private static final Duration SHORTEST_ENROLLMENT = Duration.ofMinutes(5);
 
     private final Path file;
     private final Section root;
@@ -142,6 +142,7 @@ public final class ControllerFileReader {
                 .withFleet(FleetSection.ofController(root));
         ClusterSection.warnOfOldSection(root, file, warnings);
         List<EventOutputSettings> events = events();
+        FixedLimits.checkController(root);
         tolerated(edge, api);
         warnings.addAll(NodeFiles.withoutEffect(root, file));
         return new ControllerFile(
@@ -357,6 +358,9 @@ public final class ControllerFileReader {
     private Duration sessionTimeout(Section api) {
         Duration timeout = api.duration("sessionTimeout").orElse(ControllerSettings.DEFAULT_API_SESSION_TIMEOUT);
         if (timeout.compareTo(Duration.ofMinutes(1)) < 0) {
+            if (timeout.compareTo(Duration.ZERO) > 0) {
+                throw FixedLimits.stricter(api, "sessionTimeout", "1m or more");
+            }
             warnings.add(file + ": " + api.at("sessionTimeout") + ": "
                     + api.text("sessionTimeout").orElse("") + " is shorter than 1m, 30m is used");
             return ControllerSettings.DEFAULT_API_SESSION_TIMEOUT;
@@ -378,7 +382,7 @@ public final class ControllerFileReader {
         return enrollment
                 .section(key)
                 .flatMap(s -> s.duration("duration"))
-                .filter(d -> d.compareTo(SHORTEST_ENROLLMENT) >= 0)
+                .filter(d -> d.compareTo(Duration.ZERO) > 0)
                 .orElse(ControllerSettings.EnrollmentDurations.DEFAULT.identity());
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.config;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.config.section.ChannelSection;
+import io.zitipekko.config.section.FixedLimits;
 import io.zitipekko.config.section.FleetSection;
 import io.zitipekko.config.section.LinkSection;
 import io.zitipekko.config.section.Section;
@@ -172,6 +173,7 @@ public final class RouterFileReader {
                 .filter(address -> !address.type().equals("tls"))
                 .forEach(address -> warnings.add(file + ": link.listeners: advertise: " + address
                         + ": other routers cannot open links there (expected: an address that begins with tls:)"));
+        FixedLimits.checkRouter(root);
         root.ignore("profile", "trace", "plugins", "enableDebugOps");
         return settings;
     }

@@ -17,6 +17,7 @@ import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +150,7 @@ final class ControllerFileReaderTest {
                 .containsExactly(new ControllerSettings.ApiAddress("https://localhost:1280/edge/client/v1", "v1"));
         assertThat(settings.apiSessionTimeout()).isEqualTo(Duration.ofMinutes(45));
         assertThat(settings.enrollment().identity()).isEqualTo(Duration.ofMinutes(200));
-        assertThat(settings.enrollment().router()).as("too short").isEqualTo(Duration.ofMinutes(180));
+        assertThat(settings.enrollment().router()).isEqualTo(Duration.ofMinutes(1));
         assertThat(settings.network().minRouterCost()).isEqualTo(12);
         assertThat(settings.network().routeTimeout()).isEqualTo(Duration.ofSeconds(7));
         assertThat(settings.network().smartRerouteCap()).isEqualTo(6);
@@ -255,7 +256,7 @@ final class ControllerFileReaderTest {
                                 + " allowedHostnames: [localhost], secret: x}")
                 .replace(
                         "  enrollment:\n",
-                        "  oidc: {accessTokenDuration: 10s, refreshTokenDuration: 90s}\n  enrollment:\n"));
+                        "  oidc: {accessTokenDuration: 0s, refreshTokenDuration: 2m}\n  enrollment:\n"));
         assertThat(named.web().get(0).oidc())
                 .contains(new ControllerFile.OidcOptions(
                         List.of("https://a.example/b"), List.of(), List.of("localhost")));
@@ -328,15 +329,49 @@ final class ControllerFileReaderTest {
     }
 
     @Test
+    void aWebServerAcceptsTheTlsVersionsOfItsOptions() throws IOException {
+        String min = FULL.replace("minTLSVersion: TLS1.2", "minTLSVersion: TLS1.3");
+
+        assertThat(read(FULL).web().get(0).tlsVersions()).isEqualTo(TlsVersions.BOTH);
+        assertThat(read(min).web().get(0).tlsVersions()).isEqualTo(TlsVersions.ONLY_1_3);
+        assertThat(read(FULL.replace("TLS1.3", "TLS1.2")).web().get(0).tlsVersions())
+                .isEqualTo(TlsVersions.ONLY_1_2);
+        refused(min.replace("maxTLSVersion: TLS1.3", "maxTLSVersion: TLS1.2"), "web[0].options.maxTLSVersion");
+        refused(FULL.replace("TLS1.2", "TLSv1.3"), "web[0].options.minTLSVersion: 'TLSv1.3'");
+    }
+
+    @Test
+    void aStricterLimitThatCannotBeEnforcedStopsTheStart() throws IOException {
+        String edge = "  enrollment:\n";
+        String ctrl = "    advertiseAddress:";
+
+        refused(
+                FULL.replace("sessionTimeout: 45m", "sessionTimeout: 10s"),
+                "edge.api.sessionTimeout: '10s'",
+                "1m or more");
+        refused(FULL.replace(edge, "  oidc: {accessTokenDuration: 10s}\n" + edge), "edge.oidc.accessTokenDuration");
+        refused(FULL.replace(edge, "  oidc: {refreshTokenDuration: 10m}\n" + edge), "refreshTokenDuration", "31m");
+        refused(FULL.replace(edge, "  authRateLimiter: {maxSize: 10}\n" + edge), "edge.authRateLimiter.maxSize");
+        refused(FULL.replace(ctrl, "    connectTimeoutMs: 100\n" + ctrl), "ctrl.options.connectTimeoutMs");
+        refused(FULL.replace(ctrl, "    maxOutstandingConnects: 1\n" + ctrl), "ctrl.options.maxOutstandingConnects");
+        refused(FULL.replace("  dataDir:", "  nonMemberGrace: 5s\n  dataDir:"), "cluster.nonMemberGrace");
+        refused(FULL + "tls: {handshakeTimeout: 1s}\n", "tls.handshakeTimeout: '1s'", "5s or more");
+        refused(FULL + "tls: {rateLimiter: {enabled: true}}\n", "tls.rateLimiter.enabled");
+        assertThat(read(FULL + "tls: {handshakeTimeout: 5s, rateLimiter: {enabled: false}}\n")
+                        .warnings())
+                .anyMatch(w -> w.contains("tls has no effect"));
+    }
+
+    @Test
     void warnsAboutEachKeyWithoutEffect() throws IOException {
         ControllerFile file =
-                read(FULL.replace("sessionTimeout: 45m", "sessionTimeout: 10s") + "colour: red\nmgmt: {listener: x}\n");
+                read(FULL.replace("sessionTimeout: 45m", "sessionTimeout: 0s") + "colour: red\nmgmt: {listener: x}\n");
 
         assertThat(file.warnings())
                 .anyMatch(w -> w.contains("colour has no effect"))
                 .anyMatch(w -> w.contains("without effect here: healthChecks.boltCheck"))
                 .anyMatch(w -> w.contains("there is no file 'index.html' in /opt/zac"))
-                .anyMatch(w -> w.contains("edge.api.sessionTimeout: 10s is shorter than 1m"))
+                .anyMatch(w -> w.contains("edge.api.sessionTimeout: 0s is shorter than 1m"))
                 .noneMatch(w -> w.contains("mgmt"))
                 .allMatch(w -> w.contains("controller.yml"));
         assertThat(file.settings().apiSessionTimeout()).isEqualTo(Duration.ofMinutes(30));
@@ -428,7 +463,7 @@ final class ControllerFileReaderTest {
                     bindPoints:
                       - interface: 0.0.0.0:1282
                         address: localhost:1282
-                    options: {minTLSVersion: TLS1.3}
+                    options: {minTLSVersion: TLS1.1}
                     apis:
                       - binding: edge-client
                         options: {colour: red}
@@ -437,7 +472,7 @@ final class ControllerFileReaderTest {
         assertThat(file.web()).extracting(ControllerFile.WebServer::name).containsExactly("client-management", "old");
         assertThat(file.warnings())
                 .anyMatch(w -> w.contains("web server 'figures' is left out"))
-                .anyMatch(w -> w.contains("web[2].options.minTLSVersion") && w.contains("TLS1.3"))
+                .anyMatch(w -> w.contains("web[2].options.minTLSVersion") && w.contains("TLS1.1"))
                 .anyMatch(w -> w.contains("web[2].apis[0].options.colour has no effect"));
     }
 

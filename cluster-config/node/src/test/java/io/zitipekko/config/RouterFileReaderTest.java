@@ -9,6 +9,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.dial.LocalInterface;
+import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,6 +118,35 @@ final class RouterFileReaderTest {
         assertThatThrownBy(() -> read(yaml))
                 .isInstanceOf(ConfigException.class)
                 .satisfies(e -> assertThat(e.getMessage()).contains(parts).doesNotContain("\n"));
+    }
+
+    @Test
+    void aStricterSettingTakesEffectOrStopsTheStart() throws IOException {
+        String web = FULL
+                + """
+                web:
+                  - name: health
+                    bindPoints: [{interface: "127.0.0.1:8081", address: "localhost:8081"}]
+                    apis: [{binding: health-checks}]
+                    options: {minTLSVersion: TLS1.3, readTimeout: 5000ms}
+                """;
+
+        assertThat(read(web).watching().web().get(0).tlsVersions()).isEqualTo(TlsVersions.ONLY_1_3);
+        assertThat(read(FULL.replace("split: false", "bindInterface: eth1"))
+                        .link()
+                        .dialers()
+                        .get(0)
+                        .from())
+                .contains(new LocalInterface("eth1"));
+        refused(web.replace("5000ms", "1s"), "web[0].options.readTimeout");
+        refused(FULL + "tls: {handshakeTimeout: 1s}\n", "tls.handshakeTimeout");
+        refused(FULL + "transport: {wss: {readTimeout: 1}}\n", "transport.wss.readTimeout");
+        refused(
+                FULL.replace("outQueueSize: 4", "maxOutstandingConnects: 2"),
+                "link.listeners[0].options.maxOutstandingConnects");
+        refused(
+                FULL.replace("getSessionTimeout: 60", "maxOutstandingConnects: 2"),
+                "listeners[0].options.maxOutstandingConnects");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.tls.listener.ClientAdmission;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
+import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.net.IDN;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,8 +26,6 @@ import javax.net.ssl.TrustManager;
  * sessions, and a resumed session would skip the check of the peer's certificate (protocol/01 section 13, S9).
  */
 public final class SslEngines {
-    private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
-
     /**
      * In order of preference. AES-128 is the fastest on all processors with AES instructions; ChaCha is the slowest on
      * JDK 17.
@@ -59,12 +58,13 @@ public final class SslEngines {
     public static SSLEngine server(TlsServerProtocol protocol, String alpn, ServerChain chain, boolean tls13) {
         SSLContext context =
                 SslContexts.create(new OwnKey(chain.chain(), chain.key()), new ClientAdmission(protocol.admit()));
-        if (tls13) {
+        if (tls13 && protocol.versions() != TlsVersions.ONLY_1_2) {
             context.getServerSessionContext().setSessionTimeout(NO_TICKETS_SECONDS);
         } // In TLS 1.2 the JDK promises a ticket before it looks at the timeout, and clients insist on it.
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(false);
         SSLParameters parameters = parameters(alpn.isEmpty() ? List.of() : List.of(alpn));
+        parameters.setProtocols(protocol.versions().protocols());
         switch (protocol.clientAuth()) {
             case NONE -> parameters.setNeedClientAuth(false);
             case REQUEST -> parameters.setWantClientAuth(true);
@@ -100,7 +100,7 @@ public final class SslEngines {
      * The name for the ClientHello. {@code SNIHostName} would refuse underscores, which names of containers and Windows
      * machines often have.
      */
-    private static SNIServerName serverName(String host) {
+    public static SNIServerName serverName(String host) {
         String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
         return new SNIServerName(
                 StandardConstants.SNI_HOST_NAME, IDN.toASCII(name).getBytes(StandardCharsets.US_ASCII)) {};
@@ -120,12 +120,12 @@ public final class SslEngines {
         if (!dials) {
             engine.setNeedClientAuth(true);
         }
-        engine.setEnabledProtocols(new String[] {VERSIONS[0]});
+        engine.setEnabledProtocols(TlsVersions.ONLY_1_3.protocols());
         return engine;
     }
 
     private static SSLParameters parameters(List<String> alpn) {
-        SSLParameters parameters = new SSLParameters(SUPPORTED_SUITES.clone(), VERSIONS.clone());
+        SSLParameters parameters = new SSLParameters(SUPPORTED_SUITES.clone(), TlsVersions.BOTH.protocols());
         parameters.setUseCipherSuitesOrder(true);
         parameters.setApplicationProtocols(alpn.toArray(new String[0]));
         return parameters;

@@ -1,11 +1,13 @@
 package io.zitipekko.transport.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TestPki;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
+import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,16 +31,29 @@ class SessionTicketTest {
 
     @Test
     void sendsThePromisedTicketToClientsOfTls12() throws SSLException {
-        List<Integer> records = serverRecords("TLSv1.2");
+        List<Integer> records = serverRecords("TLSv1.2", TlsVersions.BOTH);
 
         int end = records.indexOf(CHANGE_CIPHER_SPEC << 8);
         assertThat(records.subList(0, end)).endsWith(HANDSHAKE << 8 | NEW_SESSION_TICKET);
     }
 
+    @Test
+    void aServerRefusesTheVersionsThatItsProtocolLeavesOut() throws SSLException {
+        assertThat(serverRecords("TLSv1.3", TlsVersions.ONLY_1_3)).isNotEmpty();
+        assertThat(serverRecords("TLSv1.2", TlsVersions.ONLY_1_2)).isNotEmpty();
+        assertThatThrownBy(() -> serverRecords("TLSv1.2", TlsVersions.ONLY_1_3)).isInstanceOf(SSLException.class);
+        assertThatThrownBy(() -> serverRecords("TLSv1.3", TlsVersions.ONLY_1_2)).isInstanceOf(SSLException.class);
+    }
+
     /** Of each record that the server sends during a handshake: its type, and the type of its first handshake message. */
-    private List<Integer> serverRecords(String version) throws SSLException {
+    private List<Integer> serverRecords(String version, TlsVersions accepted) throws SSLException {
         TlsServerProtocol protocol = new TlsServerProtocol(
-                Set.of("x"), () -> node, ClientAuth.REQUIRE, TlsServerProtocol::admitEveryone, peer -> Flow.create());
+                Set.of("x"),
+                () -> node,
+                ClientAuth.REQUIRE,
+                TlsServerProtocol::admitEveryone,
+                peer -> Flow.create(),
+                accepted);
         SSLEngine server = SslEngines.server(protocol, "x", node.serverChains().get(0), version.equals("TLSv1.3"));
         SSLEngine client = SslEngines.client(node, "localhost", 1, List.of("x"));
         client.setEnabledProtocols(new String[] {version});
@@ -63,10 +78,11 @@ class SessionTicketTest {
     private static ByteBuffer pass(SSLEngine from, SSLEngine to) throws SSLException {
         ByteBuffer wire = ByteBuffer.allocate(100_000);
         work(from);
-        while (from.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+        // An engine reports the failure of a task only at its next use.
+        do {
             from.wrap(ByteBuffer.allocate(0), wire);
             work(from);
-        }
+        } while (from.getHandshakeStatus() == HandshakeStatus.NEED_WRAP);
         wire.flip();
         ByteBuffer copy = wire.duplicate();
         while (wire.hasRemaining()) {

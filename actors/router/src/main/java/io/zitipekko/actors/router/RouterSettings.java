@@ -7,6 +7,7 @@ import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.dial.LocalInterface;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.tls.listener.TlsVersions;
 import io.zitipekko.transport.websocket.WebSocketOptions;
 import io.zitipekko.transport.xgress.XgressOptions;
 import java.nio.file.Path;
@@ -374,7 +375,8 @@ public record RouterSettings(
             Supplier<Identity> identity,
             boolean health,
             boolean metrics,
-            Optional<X509Certificate> scrapeCert) {
+            Optional<X509Certificate> scrapeCert,
+            TlsVersions tlsVersions) {
         public WebServer {
             bind = List.copyOf(bind);
         }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.run;
 
-import org.slf4j.Logger;
+import io.zitipekko.node.agent.AgentAccess;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** Options of OpenZiti's {@code run} commands, so that its systemd units and containers can start this program unchanged. */
@@ -15,7 +16,7 @@ final class AcceptedOptions {
     @Option(names = "--log-formatter", hidden = true)
     String formatter = "";
 
-    /** Whether {@code ziti agent} may talk to this process. Has no effect, since it always may. */
+    /** Whether {@code ziti agent} may talk to this process. */
     @Option(
             names = {"-a", "--cliagent"},
             arity = "0..1",
@@ -31,11 +32,19 @@ final class AcceptedOptions {
     @Option(names = "--cli-agent-alias", hidden = true)
     String agentAlias = "";
 
-    /** Logs the options that ask for another access to this process than it gives. */
-    void warn(Logger log) {
-        if (!agent || !agentAddress.isEmpty()) {
-            log.warn("--cliagent and --cli-agent-addr have no effect: 'ziti agent' always reaches this process by its"
-                    + " process id, but only for the same user and root");
+    /** Puts the options into effect, and warns of those that have none. */
+    void apply(Consumer<String> warn) {
+        AgentAccess.allow(agent);
+        if (!formatter.isEmpty() && !formatter.equals("text")) {
+            warn.accept("--log-formatter " + formatter + " has no effect: the log is always text");
+        }
+        if (!agentAddress.isEmpty()) {
+            warn.accept(
+                    "--cli-agent-addr has no effect: 'ziti agent' reaches this process by its process id, and only for"
+                            + " the same user and root");
+        }
+        if (!agentAlias.isEmpty()) {
+            warn.accept("--cli-agent-alias has no effect: choose this process with 'ziti agent --pid'");
         }
     }
 }

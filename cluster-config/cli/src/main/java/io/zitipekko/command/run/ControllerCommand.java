@@ -60,12 +60,12 @@ public final class ControllerCommand {
 
         @Override
         public Integer call() {
-            accepted.warn(LOG);
             // The hooks of earlier starts last as long as the process, so they must not hold their controllers.
             AtomicReference<Supplier<CompletionStage<?>>> stop = new AtomicReference<>();
             while (true) {
                 ControllerFile config = ControllerFileReader.read(file);
                 config.warnings().forEach(LOG::warn);
+                accepted.apply(LOG::warn);
                 try {
                     ControllerNode node = start(config);
                     CompletableFuture<String> newStart = node.newStart().toCompletableFuture();

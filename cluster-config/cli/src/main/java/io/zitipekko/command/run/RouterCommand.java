@@ -80,7 +80,9 @@ public final class RouterCommand {
 
         @Override
         public Integer call() {
-            accepted.warn(LOG);
+            if (extend) {
+                LOG.warn("--extend has no effect: this router renews its certificates by itself before they expire");
+            }
             if (jwt != null) {
                 RouterFile config = RouterFileReader.readForEnrollment(file);
                 if (!RouterEnrollment.isEnrolled(config)) {
@@ -93,6 +95,7 @@ public final class RouterCommand {
                 List<String> warnings = new ArrayList<>();
                 RouterSettings settings = RouterFileReader.readForRun(file, warnings);
                 warnings.forEach(LOG::warn);
+                accepted.apply(LOG::warn);
                 RouterNode node = Foreground.await(RouterNode.start(settings, Clock.systemUTC()));
                 LOG.info(
                         "router {} listens at {}",

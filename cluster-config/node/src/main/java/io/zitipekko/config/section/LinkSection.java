@@ -69,7 +69,10 @@ public final class LinkSection {
                     backoff(s.section("healthyDialBackoff"), d.healthy()),
                     backoff(s.section("unhealthyDialBackoff"), d.unhealthy()),
                     linkOptions(s, ChannelOptions.LINK.forDialer(), unresponsive),
-                    s.text("bind").map(LocalInterface::new)));
+                    s.text("bind")
+                            .or(() -> s.text("bindInterface"))
+                            .filter(name -> !name.isEmpty())
+                            .map(LocalInterface::new)));
         }
         return new RouterSettings.Links(listeners, dialers);
     }

@@ -12,7 +12,7 @@ public final class OidcSection {
 
     private OidcSection() {}
 
-    /** @param warnings receives a line for each value that is too short and therefore replaced */
+    /** @param warnings receives a line for each default or zero that is too short and therefore replaced */
     public static TokenDurations durations(Section edge, List<String> warnings) {
         Optional<Section> found = edge.section("oidc");
         if (found.isEmpty()) {
@@ -37,6 +37,9 @@ public final class OidcSection {
         Duration wanted = oidc.duration(key).orElse(usual);
         if (wanted.compareTo(least) >= 0) {
             return wanted;
+        }
+        if (oidc.has(key) && wanted.compareTo(Duration.ZERO) > 0) {
+            throw FixedLimits.stricter(oidc, key, GoDuration.text(least) + " or more");
         }
         warnings.add(oidc.at(key) + ": " + oidc.text(key).orElse(GoDuration.text(wanted)) + " is too short, "
                 + GoDuration.text(least) + " is used");

@@ -6,6 +6,8 @@ import io.zitipekko.transport.text.GoDuration;
 import io.zitipekko.transport.text.ProgramName;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -159,6 +161,23 @@ public final class Section {
         Section child = new Section(at(key), map);
         children.add(child);
         return Optional.of(child);
+    }
+
+    /** The sections at a path of keys, through all entries of lists. Their keys still count as unread. */
+    List<Section> peek(String... keys) {
+        if (keys.length == 0) {
+            return List.of(this);
+        }
+        Object value = values.get(keys[0]);
+        List<?> entries = value instanceof List<?> list ? list : Collections.singletonList(value);
+        List<Section> found = new ArrayList<>();
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i) instanceof Map<?, ?> map) {
+                Section child = new Section(at(keys[0]) + (value instanceof List ? "[" + i + "]" : ""), map);
+                found.addAll(child.peek(Arrays.copyOfRange(keys, 1, keys.length)));
+            }
+        }
+        return found;
     }
 
     public Section requiredSection(String key) {

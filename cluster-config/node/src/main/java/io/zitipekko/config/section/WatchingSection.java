@@ -35,6 +35,7 @@ public final class WatchingSection {
                 web.identity(),
                 web.bindings().contains("health-checks"),
                 web.bindings().contains("metrics"),
-                web.metrics().scrapeCert());
+                web.metrics().scrapeCert(),
+                web.tlsVersions());
     }
 }

@@ -15,6 +15,7 @@ import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.ReloadingIdentity;
+import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,6 +33,8 @@ import java.util.function.Supplier;
 public final class WebSection {
     private static final String OIDC = "edge-oidc";
     private static final String METRICS = "metrics";
+    private static final String TLS_1_2 = "TLS1.2";
+    private static final String TLS_1_3 = "TLS1.3";
     /** The addresses to which OpenZiti's programs and ours let their codes go. */
     private static final List<String> PROGRAMS =
             List.of("http://localhost:8080/auth/callback", "http://localhost:20314/auth/callback");
@@ -103,7 +106,7 @@ public final class WebSection {
                 points.add(new BindPoint(at.host(), at.port(), address, newAddress(b, certificates)));
             }
             Optional<Section> options = w.section("options");
-            options.ifPresent(this::checkTlsVersions);
+            TlsVersions versions = options.map(this::tlsVersions).orElse(TlsVersions.BOTH);
             List<Section> apis = w.sections("apis");
             PagesSection pages = new PagesSection(file, warnings);
             Set<String> bindings = bindings(w, apis, pages);
@@ -124,7 +127,8 @@ public final class WebSection {
                     timeouts(options),
                     bindings.contains(OIDC) ? Optional.of(oidc(apis, certificates)) : Optional.empty(),
                     MetricsSection.read(apis),
-                    pages.pages()));
+                    pages.pages(),
+                    versions));
         }
         return out;
     }
@@ -216,16 +220,27 @@ public final class WebSection {
         return out;
     }
 
-    /** This controller always allows TLS 1.2 and 1.3. */
-    private void checkTlsVersions(Section options) {
-        options.text("minTLSVersion")
-                .filter(version -> !version.equals("TLS1.2"))
-                .ifPresent(version -> warnings.add(
-                        file + ": " + options.at("minTLSVersion") + ": " + version + " has no effect, TLS1.2 is used"));
-        options.text("maxTLSVersion")
-                .filter(version -> !version.equals("TLS1.3"))
-                .ifPresent(version -> warnings.add(
-                        file + ": " + options.at("maxTLSVersion") + ": " + version + " has no effect, TLS1.3 is used"));
+    private TlsVersions tlsVersions(Section options) {
+        String min = tlsVersion(options, "minTLSVersion", TLS_1_2);
+        String max = tlsVersion(options, "maxTLSVersion", TLS_1_3);
+        if (min.compareTo(TLS_1_2) < 0) {
+            warnings.add(file + ": " + options.at("minTLSVersion") + ": " + min + " has no effect, TLS1.2 is used");
+        }
+        if (max.compareTo(TLS_1_2) < 0 || max.compareTo(min) < 0) {
+            throw options.wrong("maxTLSVersion", max, "TLS1.2 or TLS1.3, and not below minTLSVersion");
+        }
+        if (min.equals(TLS_1_3)) {
+            return TlsVersions.ONLY_1_3;
+        }
+        return max.equals(TLS_1_2) ? TlsVersions.ONLY_1_2 : TlsVersions.BOTH;
+    }
+
+    private static String tlsVersion(Section options, String key, String usual) {
+        String version = options.text(key).filter(text -> !text.isBlank()).orElse(usual);
+        if (!version.matches("TLS1\\.[0-3]")) {
+            throw options.wrong(key, version, "TLS1.2 or TLS1.3");
+        }
+        return version;
     }
 
     private static Timeouts timeouts(Optional<Section> options) {

@@ -78,7 +78,7 @@ public final class ProcessSocket implements AutoCloseable {
      * @return empty after a failure, and if another node of this process has the socket
      */
     public static Optional<ProcessSocket> open(ProcessInfo info, MemberCalls members) {
-        if (!TAKEN.compareAndSet(false, true)) {
+        if (!AgentAccess.isAllowed() || !TAKEN.compareAndSet(false, true)) {
             return Optional.empty();
         }
         Path file = folder().resolve("gops-agent." + ProcessHandle.current().pid() + ".sock");

@@ -2,6 +2,7 @@ package io.zitipekko.node.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.node.agent.AgentAccess;
 import io.zitipekko.transport.identity.DailyWarning;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
@@ -68,7 +69,9 @@ public final class AgentSocket implements AutoCloseable {
 
     static AgentSocket open(Folders folders, Duration tryAgain, MemberCalls calls) {
         AgentSocket agent = new AgentSocket(folders, tryAgain, calls);
-        agent.begin();
+        if (AgentAccess.isAllowed()) {
+            agent.begin();
+        }
         return agent;
     }
 

@@ -5,9 +5,7 @@ import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.api.health.HealthRoutes;
 import io.zitipekko.api.http.server.DecryptedHttp;
 import io.zitipekko.config.ControllerFile;
-import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -35,11 +33,9 @@ public final class WaitingApi {
     }
 
     public TlsServerProtocol serving(ControllerFile.WebServer web) {
-        return new TlsServerProtocol(
-                Set.of(TlsServerProtocol.NO_ALPN, "http/1.1"),
+        return TlsServerProtocol.https(
                 web.identity(),
-                ClientAuth.REQUEST,
-                TlsServerProtocol::admitEveryone,
+                web.tlsVersions(),
                 peer -> DecryptedHttp.answering(
                         system, request -> answer(request, web.bindings().contains("health-checks"))));
     }

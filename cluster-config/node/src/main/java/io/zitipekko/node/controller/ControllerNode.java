@@ -34,7 +34,6 @@ import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.cluster.PreferredLeader;
 import io.zitipekko.node.cluster.RunningMember;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -379,11 +377,9 @@ public final class ControllerNode {
                 c.clock());
         ClientContext client = new ClientContext(api, c.sessions(), c.fabric(), NetworkAuthority.of(settings));
         LOG.debug("web server {} offers {}", web.name(), web.bindings());
-        return new TlsServerProtocol(
-                Set.of(TlsServerProtocol.NO_ALPN, "http/1.1"),
+        return TlsServerProtocol.https(
                 web.identity(),
-                ClientAuth.REQUEST,
-                TlsServerProtocol::admitEveryone,
+                web.tlsVersions(),
                 ControllerApi.handler(
                         client,
                         settings.nodeId(),

@@ -21,7 +21,6 @@ import io.zitipekko.transport.metrics.PrometheusText;
 import io.zitipekko.transport.refusal.RefusalLog;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
-import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.ListenerLimits;
 import io.zitipekko.transport.tls.listener.SharedTlsListener;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
@@ -29,7 +28,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -96,11 +94,9 @@ final class RouterWeb {
     }
 
     private CompletableFuture<Void> bind(RouterSettings.WebServer server, TransportAddress address) {
-        TlsServerProtocol http = new TlsServerProtocol(
-                Set.of(TlsServerProtocol.NO_ALPN, "http/1.1"),
+        TlsServerProtocol http = TlsServerProtocol.https(
                 server.identity(),
-                ClientAuth.REQUEST,
-                TlsServerProtocol::admitEveryone,
+                server.tlsVersions(),
                 peer -> DecryptedHttp.answering(system, request -> answer(server, request, peer)));
         return SharedTlsListener.bind(
                         system,

@@ -23,13 +23,15 @@ import org.apache.pekko.util.ByteString;
  *     Runs on the handshake pool and may throw to refuse. Not called for clients without a certificate
  * @param handler creates the flow of one connection, from received bytes to bytes to send. Called after the handshake.
  *     The flow runs fused on the event loop; a flow that computes for long or blocks must use {@code async(dispatcher)}
+ * @param versions clients that offer none of them are refused
  */
 public record TlsServerProtocol(
         Set<String> alpn,
         Supplier<Identity> identity,
         ClientAuth clientAuth,
         Predicate<PresentedCertificates> admit,
-        Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>> handler) {
+        Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>> handler,
+        TlsVersions versions) {
     /** The ALPN entry for clients that offer no ALPN. */
     public static final String NO_ALPN = "";
 
@@ -42,6 +44,30 @@ public record TlsServerProtocol(
         if (alpn.isEmpty()) {
             throw new IllegalArgumentException("alpn: empty (expected: at least one name, \"\" for none)");
         }
+    }
+
+    /** Accepts TLS 1.2 and 1.3. */
+    public TlsServerProtocol(
+            Set<String> alpn,
+            Supplier<Identity> identity,
+            ClientAuth clientAuth,
+            Predicate<PresentedCertificates> admit,
+            Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>> handler) {
+        this(alpn, identity, clientAuth, admit, handler, TlsVersions.BOTH);
+    }
+
+    /** A web server. It asks for a client certificate, which each request then checks. */
+    public static TlsServerProtocol https(
+            Supplier<Identity> identity,
+            TlsVersions versions,
+            Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>> handler) {
+        return new TlsServerProtocol(
+                Set.of(NO_ALPN, "http/1.1"),
+                identity,
+                ClientAuth.REQUEST,
+                TlsServerProtocol::admitEveryone,
+                handler,
+                versions);
     }
 
     /** Admits every client. For protocols that check their peer after the handshake. */
