@@ -40,7 +40,7 @@ public final class PlainYaml {
 
     /** The documents of a text. They are parsed only when requested. */
     public Iterable<Object> documents(String text) {
-        return yaml.loadAll(text);
+        return yaml.loadAll(YamlDialect.repaired(text));
     }
 
     /** The keys that occur twice in one map, each with its line. The last one counts, as in OpenZiti. */

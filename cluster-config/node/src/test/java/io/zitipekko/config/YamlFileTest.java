@@ -222,4 +222,15 @@ final class YamlFileTest {
         Section router = load(SmallestFiles.router("r1", address, address, false));
         assertThat(router.requiredSection("ctrl").text("endpoint")).hasValue("tls:[::1]:1280");
     }
+
+    @Test
+    void acceptsTabsWithinALineAndEscapedSlashesAsOpenZitiDoes() throws IOException {
+        Section root = load("# \uD83D\uDE00\na:\t\tb\nc: \"d\te\"\t# note\nf:\t\n  g: \"\\/etc\\/ziti\"\nh: 'x\\/y'\n");
+
+        assertThat(root.text("a")).contains("b");
+        assertThat(root.text("c")).contains("d\te");
+        assertThat(root.requiredSection("f").text("g")).contains("/etc/ziti");
+        assertThat(root.text("h")).contains("x\\/y");
+        refused(() -> load("a:\tb\nc:\n\td: e"), "line 3");
+    }
 }
