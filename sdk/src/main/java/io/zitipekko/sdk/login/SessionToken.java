@@ -1,7 +1,8 @@
 package io.zitipekko.sdk.login;
 
+import com.nimbusds.jose.JOSEObject;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.JWTParser;
 import io.zitipekko.sdk.Internal;
 import java.text.ParseException;
 import java.time.Instant;
@@ -56,7 +57,11 @@ public record SessionToken(String value) {
     }
 
     static JWTClaimsSet claims(String jwt) throws ParseException {
-        return JWTParser.parse(jwt).getJWTClaimsSet();
+        Map<String, Object> claims = JSONObjectUtils.parse(JOSEObject.split(jwt)[1].decodeToString());
+        // The library would refuse a provider's token for an odd value in its header or in these claims.
+        claims.remove("jti");
+        claims.computeIfPresent("iat", (name, time) -> time instanceof Number ? time : null);
+        return JWTClaimsSet.parse(claims);
     }
 
     @Override

@@ -4,7 +4,7 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
-import com.nimbusds.jwt.SignedJWT;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -42,18 +42,18 @@ public final class ForeignSignature {
     }
 
     /** Whether the private key of {@code key} signed the token, with an algorithm for this kind of key. */
-    public static boolean verifies(SignedJWT token, PublicKey key) {
-        JWSHeader header = token.getHeader();
+    public static boolean verifies(ForeignToken token, PublicKey key) {
+        JWSHeader header = token.header();
         if (!isPossible(key)
                 || header.getCriticalParams() != null
                         && !header.getCriticalParams().isEmpty()) {
             return false;
         }
         try {
-            byte[] signed = token.getSigningInput();
+            byte[] signed = token.signedText().getBytes(StandardCharsets.UTF_8);
             if (key instanceof RSAPublicKey rsa) {
                 return RSA.contains(header.getAlgorithm())
-                        && new RSASSAVerifier(rsa).verify(header, signed, token.getSignature());
+                        && new RSASSAVerifier(rsa).verify(header, signed, token.signature());
             }
             if (key instanceof ECPublicKey ec) {
                 return SigningKey.algorithmOf(ec).equals(header.getAlgorithm())
@@ -61,7 +61,7 @@ public final class ForeignSignature {
                                 ec,
                                 header.getAlgorithm(),
                                 signed,
-                                token.getSignature().decode());
+                                token.signature().decode());
             }
             if (!JWSAlgorithm.EdDSA.equals(header.getAlgorithm())
                     && !JWSAlgorithm.Ed25519.equals(header.getAlgorithm())) {
@@ -70,7 +70,7 @@ public final class ForeignSignature {
             Signature ed25519 = Signature.getInstance("Ed25519");
             ed25519.initVerify(key);
             ed25519.update(signed);
-            return ed25519.verify(token.getSignature().decode());
+            return ed25519.verify(token.signature().decode());
         } catch (JOSEException | GeneralSecurityException | IllegalArgumentException e) {
             return false;
         }

@@ -3,6 +3,7 @@ package io.zitipekko.command.proof;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.AuthorizationResponse;
+import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.ResponseType;
 import com.nimbusds.oauth2.sdk.id.State;
@@ -57,13 +58,21 @@ record BrowserLogin(int port, Consumer<URI> browser) {
             CodeVerifier verifier = new CodeVerifier();
             AuthenticationRequest.Builder request = new AuthenticationRequest.Builder(
                             ResponseType.CODE, provider.scope(), provider.client(), redirect)
-                    .endpointURI(provider.metadata().getAuthorizationEndpointURI())
+                    .endpointURI(
+                            provider.metadata()
+                                    .address("authorization_endpoint")
+                                    .orElseThrow(
+                                            () -> new CommandFailure(
+                                                    "signer '" + provider.name()
+                                                            + "': its provider has no authorization_endpoint for browsers: use --device, or give a token with -e FILE")))
                     .state(state)
                     .codeChallenge(verifier, CodeChallengeMethod.S256);
             provider.requestedAudience().ifPresent(audience -> request.customParameter("audience", audience));
             browser.accept(request.build().toURI());
             AuthorizationCode code = code(back.get(PATIENCE.toSeconds(), TimeUnit.SECONDS), state);
-            return provider.token(provider.ask(new AuthorizationCodeGrant(code, redirect, verifier)));
+            return provider.token(provider.ask(new AuthorizationCodeGrant(code, redirect), verifier));
+        } catch (IOException e) {
+            throw provider.noToken(Explanation.of(e));
         } catch (TimeoutException e) {
             throw new CommandFailure(
                     "nobody logged in with the browser within " + PATIENCE.toMinutes() + " minutes", e);
@@ -112,7 +121,7 @@ record BrowserLogin(int port, Consumer<URI> browser) {
             }
             if (!response.indicatesSuccess()) {
                 throw new CommandFailure("the provider refused the log-in: "
-                        + ExternalProvider.reason(response.toErrorResponse().getErrorObject()));
+                        + reason(response.toErrorResponse().getErrorObject()));
             }
             return response.toSuccessResponse().getAuthorizationCode();
         } catch (ParseException e) {
@@ -144,5 +153,13 @@ record BrowserLogin(int port, Consumer<URI> browser) {
         } catch (IOException e) {
             System.err.println("(no browser was opened: " + command.get(0) + " does not run here)");
         }
+    }
+
+    private static String reason(ErrorObject refusal) {
+        if (refusal.getCode() == null) {
+            return "it answered with status " + refusal.getHTTPStatusCode() + " and no reason";
+        }
+        String description = refusal.getDescription();
+        return refusal.getCode() + (description == null ? "" : ": " + description);
     }
 }

@@ -1,65 +1,86 @@
 package io.zitipekko.command.proof;
 
-import com.nimbusds.oauth2.sdk.ErrorObject;
-import com.nimbusds.oauth2.sdk.OAuth2Error;
-import com.nimbusds.oauth2.sdk.ParseException;
-import com.nimbusds.oauth2.sdk.TokenResponse;
 import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationRequest;
-import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationResponse;
-import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationSuccessResponse;
+import com.nimbusds.oauth2.sdk.device.DeviceCode;
 import com.nimbusds.oauth2.sdk.device.DeviceCodeGrant;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Gets a token of an identity provider without a browser on this machine: the user types a code on another device (RFC 8628). */
 final class DeviceLogin {
     private static final int SLOWER_SECONDS = 5;
+    private static final int USUAL_PAUSE_SECONDS = 5;
+    private static final int USUAL_LIFETIME_SECONDS = 600;
 
     private DeviceLogin() {}
 
     static String token(ExternalProvider provider) {
+        return token(provider, DeviceLogin::sleep);
+    }
+
+    /** @param wait blocks between two polls */
+    static String token(ExternalProvider provider, Consumer<Duration> wait) {
         CodeVerifier verifier = new CodeVerifier();
-        DeviceAuthorizationSuccessResponse begun = begin(provider, verifier);
-        URI page = Optional.ofNullable(begun.getVerificationURIComplete()).orElse(begun.getVerificationURI());
-        System.err.println("log in on any device at:\n  " + page + "\nwith the code:\n  "
-                + begun.getUserCode().getValue());
-        Instant end = Instant.now().plusSeconds(begun.getLifetime());
-        long pause = begun.getInterval();
+        ProviderAnswer begun = begin(provider, verifier);
+        // Google and older versions of Entra have their own name for the page.
+        Optional<URI> page = Stream.of("verification_uri_complete", "verification_uri", "verification_url")
+                .flatMap(member -> begun.address(member).stream())
+                .findFirst();
+        if (page.isEmpty()
+                || begun.text("device_code").isBlank()
+                || begun.text("user_code").isBlank()) {
+            throw noCode(provider, "its answer lacks device_code, user_code or verification_uri");
+        }
+        System.err.println("log in on any device at:\n  " + page.get() + "\nwith the code:\n  "
+                + PlainText.of(begun.text("user_code")));
+        DeviceCodeGrant grant = new DeviceCodeGrant(new DeviceCode(begun.text("device_code")));
+        Instant end = Instant.now().plusSeconds(begun.json().path("expires_in").asInt(USUAL_LIFETIME_SECONDS));
+        long pause = Math.max(0, begun.json().path("interval").asInt(USUAL_PAUSE_SECONDS));
+        String lastFailure = "";
         while (Instant.now().isBefore(end)) {
-            sleep(Duration.ofSeconds(pause));
-            TokenResponse response = provider.ask(new DeviceCodeGrant(begun.getDeviceCode()), verifier);
-            ErrorObject refusal = response.indicatesSuccess()
-                    ? null
-                    : response.toErrorResponse().getErrorObject();
-            if (refusal != null && "slow_down".equals(refusal.getCode())) {
+            wait.accept(Duration.ofSeconds(pause));
+            // A short failure of the network or of a proxy must not cost the user the typed code.
+            try {
+                ProviderAnswer answer = provider.ask(grant, verifier);
+                lastFailure = answer.status() >= 500 ? answer.reason() : "";
+                if (answer.text("error").equals("slow_down")) {
+                    pause += SLOWER_SECONDS;
+                } else if (answer.status() < 500 && !answer.text("error").equals("authorization_pending")) {
+                    return provider.token(answer);
+                }
+            } catch (IOException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new CommandFailure("interrupted", e);
+                }
+                lastFailure = Explanation.of(e);
                 pause += SLOWER_SECONDS;
-            } else if (refusal == null || !mayPass(refusal)) {
-                return provider.token(response);
             }
         }
-        throw new CommandFailure("nobody typed the code in time, or the provider kept failing: try again");
+        throw new CommandFailure("nobody typed the code in time, or the provider kept failing"
+                + (lastFailure.isEmpty() ? "" : " (" + lastFailure + ")") + ": try again");
     }
 
-    /** A proxy before the provider may fail for a moment. That must not cost the user the typed code. */
-    private static boolean mayPass(ErrorObject refusal) {
-        return "authorization_pending".equals(refusal.getCode()) || refusal.getHTTPStatusCode() >= 500;
+    private static CommandFailure noCode(ExternalProvider provider, String reason) {
+        return new CommandFailure("signer '" + provider.name() + "': its provider gives no code: " + reason);
     }
 
-    private static DeviceAuthorizationSuccessResponse begin(ExternalProvider provider, CodeVerifier verifier) {
-        URI endpoint = provider.metadata().getDeviceAuthorizationEndpointURI();
-        if (endpoint == null) {
-            throw new CommandFailure("signer '" + provider.name()
-                    + "': its provider does not support log-ins with a code: use --browser, or give a token"
-                    + " with -e FILE");
-        }
+    private static ProviderAnswer begin(ExternalProvider provider, CodeVerifier verifier) {
+        URI endpoint = provider.metadata()
+                .address("device_authorization_endpoint")
+                .orElseThrow(() -> new CommandFailure("signer '" + provider.name()
+                        + "': its provider does not support log-ins with a code: use --browser, or give a token"
+                        + " with -e FILE"));
         DeviceAuthorizationRequest.Builder request = new DeviceAuthorizationRequest.Builder(provider.client())
                 .scope(provider.scope())
                 .endpointURI(endpoint)
@@ -71,18 +92,13 @@ final class DeviceLogin {
                                 .getValue());
         provider.requestedAudience().ifPresent(audience -> request.customParameter("audience", audience));
         try {
-            DeviceAuthorizationResponse response = DeviceAuthorizationResponse.parse(
-                    request.build().toHTTPRequest().send(provider.calls()));
-            if (!response.indicatesSuccess()) {
-                throw new CommandFailure("signer '" + provider.name() + "': its provider gives no code: "
-                        + ExternalProvider.reason(
-                                Optional.ofNullable(response.toErrorResponse().getErrorObject())
-                                        .orElse(OAuth2Error.SERVER_ERROR)));
+            ProviderAnswer answer = provider.calls().send(request.build().toHTTPRequest());
+            if (!answer.isSuccess()) {
+                throw noCode(provider, answer.reason());
             }
-            return response.toSuccessResponse();
-        } catch (IOException | ParseException e) {
-            throw new CommandFailure(
-                    "signer '" + provider.name() + "': its provider gives no code: " + Explanation.of(e), e);
+            return answer;
+        } catch (IOException e) {
+            throw noCode(provider, Explanation.of(e));
         }
     }
 

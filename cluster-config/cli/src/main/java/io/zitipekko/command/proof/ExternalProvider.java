@@ -2,20 +2,13 @@ package io.zitipekko.command.proof;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.oauth2.sdk.AuthorizationGrant;
-import com.nimbusds.oauth2.sdk.ErrorObject;
-import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.Scope;
 import com.nimbusds.oauth2.sdk.TokenRequest;
-import com.nimbusds.oauth2.sdk.TokenResponse;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
-import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
-import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
-import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.sdk.login.SessionToken;
-import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.net.URI;
@@ -28,12 +21,13 @@ import java.util.Set;
  * The OpenID provider behind an external JWT signer of the network.
  *
  * @param name name of the signer
+ * @param metadata the provider's discovery document
  * @param audience audience that the tokens must name; may be empty
  * @param wantsIdToken whether the network accepts the provider's ID tokens. Otherwise it accepts the access tokens
  */
 record ExternalProvider(
         String name,
-        OIDCProviderMetadata metadata,
+        ProviderAnswer metadata,
         ClientID client,
         Scope scope,
         String audience,
@@ -66,23 +60,20 @@ record ExternalProvider(
                 calls);
     }
 
-    private static OIDCProviderMetadata metadata(String url, ProviderCalls calls) {
+    private static ProviderAnswer metadata(String url, ProviderCalls calls) {
         String known = "/.well-known/openid-configuration";
         URI uri = URI.create(url.endsWith(known) ? url : url.replaceFirst("/+$", "") + known);
         try {
-            String document =
-                    new HTTPRequest(HTTPRequest.Method.GET, uri).send(calls).getBody();
-            // Entra's issuer for several tenants has this placeholder, with which the library cannot parse it. Nothing
-            // here reads the issuer.
-            return OIDCProviderMetadata.parse(document.replace("{tenantid}", "common"));
+            ProviderAnswer document = calls.send(new HTTPRequest(HTTPRequest.Method.GET, uri));
+            if (document.address("token_endpoint").isEmpty()) {
+                throw new CommandFailure(uri
+                        + " does not describe an OpenID provider: an administrator corrects --external-auth-url of the"
+                        + " ext-jwt-signer (status " + document.status() + ", no token_endpoint)");
+            }
+            return document;
         } catch (IOException e) {
             throw new CommandFailure(
                     "the identity provider cannot be asked at " + uri + ": " + SystemRoots.explained(e), e);
-        } catch (ParseException e) {
-            throw new CommandFailure(
-                    uri + " does not describe an OpenID provider: an administrator corrects --external-auth-url of the"
-                            + " ext-jwt-signer (" + Explanation.of(e) + ")",
-                    e);
         }
     }
 
@@ -92,34 +83,28 @@ record ExternalProvider(
     }
 
     /** Sends a grant to the provider. The answer has tokens, or the reason of a refusal. */
-    TokenResponse ask(AuthorizationGrant grant) {
-        return ask(new TokenRequest.Builder(metadata.getTokenEndpointURI(), client, grant).build());
+    ProviderAnswer ask(AuthorizationGrant grant, CodeVerifier verifier) throws IOException {
+        return calls.send(
+                new TokenRequest.Builder(metadata.address("token_endpoint").orElseThrow(), client, grant)
+                        .customParameter("code_verifier", verifier.getValue())
+                        .build()
+                        .toHTTPRequest());
     }
 
-    /** Like {@link #ask(AuthorizationGrant)}, for a grant that cannot contain the verifier. */
-    TokenResponse ask(AuthorizationGrant grant, CodeVerifier verifier) {
-        return ask(new TokenRequest.Builder(metadata.getTokenEndpointURI(), client, grant)
-                .customParameter("code_verifier", verifier.getValue())
-                .build());
-    }
-
-    private TokenResponse ask(TokenRequest request) {
-        try {
-            return OIDCTokenResponseParser.parse(request.toHTTPRequest().send(calls));
-        } catch (IOException | ParseException e) {
-            throw new CommandFailure("signer '" + name + "': its provider gives no token: " + Explanation.of(e), e);
-        }
+    CommandFailure noToken(String reason) {
+        return new CommandFailure("signer '" + name + "': its provider gives no token: " + reason);
     }
 
     /** The token in this answer that the network accepts. */
-    String token(TokenResponse response) {
-        if (!response.indicatesSuccess()) {
-            throw new CommandFailure("signer '" + name + "': its provider gives no token: "
-                    + reason(response.toErrorResponse().getErrorObject()));
+    String token(ProviderAnswer answer) {
+        if (!answer.isSuccess()) {
+            throw noToken(answer.reason());
         }
-        String token = wantsIdToken && response instanceof OIDCTokenResponse openId
-                ? openId.getOIDCTokens().getIDTokenString()
-                : response.toSuccessResponse().getTokens().getAccessToken().getValue();
+        String member = wantsIdToken ? "id_token" : "access_token";
+        String token = answer.text(member);
+        if (token.isEmpty()) {
+            throw noToken("its answer has no " + member);
+        }
         if (!new SessionToken(token).isAccessToken()) {
             throw new CommandFailure("signer '" + name
                     + "': its provider's access token is no JWT, so the network cannot"
@@ -136,13 +121,5 @@ record ExternalProvider(
                                     + " --target-token ID --audience " + client + "'"));
         }
         return token;
-    }
-
-    static String reason(ErrorObject refusal) {
-        if (refusal.getCode() == null) {
-            return "it answered with status " + refusal.getHTTPStatusCode() + " and no reason";
-        }
-        String description = refusal.getDescription();
-        return refusal.getCode() + (description == null ? "" : ": " + description);
     }
 }

@@ -1,10 +1,6 @@
 package io.zitipekko.command.proof;
 
-import com.nimbusds.oauth2.sdk.ParseException;
-import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
-import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPRequest;
-import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPResponse;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.text.Explanation;
@@ -13,28 +9,15 @@ import java.io.InterruptedIOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Sends the OpenID library's requests with our own HTTP client, which limits the length of answers and follows no redirects. */
-record ProviderCalls(HttpsCalls http) implements HTTPRequestSender {
-    @Override
-    public ReadOnlyHTTPResponse send(ReadOnlyHTTPRequest request) throws IOException {
+record ProviderCalls(HttpsCalls http) {
+    ProviderAnswer send(ReadOnlyHTTPRequest request) throws IOException {
         List<Map.Entry<String, String>> headers = request.getHeaderMap().entrySet().stream()
                 .flatMap(header -> header.getValue().stream().map(value -> Map.entry(header.getKey(), value)))
                 .collect(Collectors.toList());
-        HttpAnswer answer = send(request.getMethod().name(), request.getURI(), headers, request.getBody());
-        HTTPResponse response = new HTTPResponse(answer.status());
-        Optional<String> type = answer.header("Content-Type");
-        if (type.isPresent()) {
-            try {
-                response.setContentType(type.get());
-            } catch (ParseException e) {
-                throw new IOException(request.getURI() + " answers with an invalid content type", e);
-            }
-        }
-        response.setBody(answer.body());
-        return response;
+        return ProviderAnswer.of(send(request.getMethod().name(), request.getURI(), headers, request.getBody()));
     }
 
     private HttpAnswer send(String method, URI uri, List<Map.Entry<String, String>> headers, String body)

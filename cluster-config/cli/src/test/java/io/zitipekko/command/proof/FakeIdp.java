@@ -37,6 +37,12 @@ final class FakeIdp implements AutoCloseable {
     final List<String> tokenRequests = new CopyOnWriteArrayList<>();
     final AtomicInteger pending = new AtomicInteger();
     final AtomicInteger failing = new AtomicInteger();
+    /** This many token requests get no answer. */
+    final AtomicInteger dropped = new AtomicInteger();
+
+    /** Members that each successful answer has, too, e.g. {@code "a":1,}. */
+    volatile String further = "";
+
     volatile String accessToken = ACCESS_TOKEN;
     volatile String issuer = "URL";
 
@@ -117,7 +123,9 @@ final class FakeIdp implements AutoCloseable {
                                 + "/activate\",\"expires_in\":60,\"interval\":1}");
             case "/token" -> {
                 tokenRequests.add(body);
-                if (failing.getAndDecrement() > 0) {
+                if (dropped.getAndDecrement() > 0) {
+                    exchange.close();
+                } else if (failing.getAndDecrement() > 0) {
                     reply(exchange, 502, "<html>Bad Gateway</html>");
                 } else if (pending.getAndDecrement() > 0) {
                     reply(exchange, 400, "{\"error\":\"authorization_pending\"}");
@@ -133,8 +141,8 @@ final class FakeIdp implements AutoCloseable {
         }
     }
 
-    private static void reply(HttpExchange exchange, int status, String body) throws IOException {
-        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+    private void reply(HttpExchange exchange, int status, String body) throws IOException {
+        byte[] bytes = (status == 200 ? "{" + further + body.substring(1) : body).getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("content-type", "application/json");
         exchange.sendResponseHeaders(status, bytes.length);
         exchange.getResponseBody().write(bytes);

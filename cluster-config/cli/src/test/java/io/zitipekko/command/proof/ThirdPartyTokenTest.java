@@ -10,6 +10,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +56,7 @@ class ThirdPartyTokenTest {
     void theDescriptionOfAProviderForSeveralTenantsIsUnderstood() throws Exception {
         idp.issuer = "URL/{tenantid}/v2.0";
 
-        assertThat(idp.provider("ACCESS").metadata().getTokenEndpointURI()).hasToString(idp.url() + "/token");
+        assertThat(idp.provider("ACCESS").metadata().text("token_endpoint")).isEqualTo(idp.url() + "/token");
     }
 
     @Test
@@ -68,7 +71,7 @@ class ThirdPartyTokenTest {
     void aCodeTypedOnAnotherDeviceBringsTheToken() throws Exception {
         idp.pending.set(1);
 
-        assertThat(DeviceLogin.token(idp.provider("ACCESS"))).isEqualTo(FakeIdp.ACCESS_TOKEN);
+        assertThat(DeviceLogin.token(idp.provider("ACCESS"), pause -> {})).isEqualTo(FakeIdp.ACCESS_TOKEN);
 
         assertThat(idp.tokenRequests).hasSize(2);
     }
@@ -77,7 +80,31 @@ class ThirdPartyTokenTest {
     void aTypedCodeOutlivesAShortFailureOfTheProvider() throws Exception {
         idp.failing.set(1);
 
-        assertThat(DeviceLogin.token(idp.provider("ACCESS"))).isEqualTo(FakeIdp.ACCESS_TOKEN);
+        assertThat(DeviceLogin.token(idp.provider("ACCESS"), pause -> {})).isEqualTo(FakeIdp.ACCESS_TOKEN);
+    }
+
+    @Test
+    void aPollWithoutAnAnswerIsRepeatedMoreSlowly() throws Exception {
+        List<Duration> pauses = new ArrayList<>();
+        idp.dropped.set(Integer.MAX_VALUE);
+
+        String token = DeviceLogin.token(idp.provider("ACCESS"), pause -> {
+            pauses.add(pause);
+            if (pauses.size() == 3) {
+                idp.dropped.set(0);
+            }
+        });
+
+        assertThat(token).isEqualTo(FakeIdp.ACCESS_TOKEN);
+        assertThat(pauses).extracting(Duration::toSeconds).containsExactly(1L, 6L, 11L);
+    }
+
+    @Test
+    void oddValuesOfUnusedMembersOfAProvidersAnswersDoNoHarm() throws Exception {
+        idp.further =
+                "\"op_tos_uri\":\"not a URI\",\"claims_parameter_supported\":\"no\",\"scope\":[\"a\"],\"refresh_token\":\"\",";
+
+        assertThat(DeviceLogin.token(idp.provider("ACCESS"), pause -> {})).isEqualTo(FakeIdp.ACCESS_TOKEN);
     }
 
     @Test

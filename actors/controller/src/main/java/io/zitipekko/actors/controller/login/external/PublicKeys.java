@@ -14,6 +14,8 @@ import io.zitipekko.actors.token.ForeignSignature;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -25,7 +27,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,9 @@ final class PublicKeys {
     private static final byte[] ED25519 = HexFormat.of().parseHex("302a300506032b6570032100");
 
     private static final int ED25519_BYTES = 32;
+
+    /** The library gets only these members of a key. It would refuse the key for an odd value in any other. */
+    private static final List<String> KEY_MATERIAL = List.of("kty", "n", "e", "crv", "x", "y");
 
     private PublicKeys() {}
 
@@ -50,11 +55,11 @@ final class PublicKeys {
         }
     }
 
-    /** Ignores keys without an id, keys for encryption, keys of an unknown type and invalid keys. */
-    static Map<String, PublicKey> ofKeySet(String json) throws IOException {
-        Map<String, Object>[] listed;
+    /** @param skipped is told of each entry that cannot verify tokens, with the reason */
+    static Map<String, PublicKey> ofKeySet(String json, Consumer<String> skipped) throws IOException {
+        List<Object> listed;
         try {
-            listed = JSONObjectUtils.getJSONObjectArray(JSONObjectUtils.parse(json), "keys");
+            listed = JSONObjectUtils.getJSONArray(JSONObjectUtils.parse(json), "keys");
         } catch (ParseException e) {
             throw new IOException("the answer is no key set: " + e.getMessage(), e);
         }
@@ -62,60 +67,52 @@ final class PublicKeys {
             throw new IOException("the answer is no key set: it has no 'keys'");
         }
         Map<String, PublicKey> keys = new LinkedHashMap<>();
-        for (Map<String, Object> one : listed) {
-            if (one != null && !one.containsKey("kty")) {
-                ofItsCertificate(one, keys);
-            } else if (one != null) {
-                read(one).filter(jwk -> jwk.getKeyID() != null).ifPresent(jwk -> key(jwk).ifPresent(
-                                key -> keys.putIfAbsent(jwk.getKeyID(), key)));
+        for (Object entry : listed) {
+            if (!(entry instanceof Map<?, ?> members && members.get("kid") instanceof String kid)) {
+                skipped.accept("an entry without kid");
+            } else if (!KeyUse.ENCRYPTION.getValue().equals(members.get("use"))) {
+                try {
+                    keys.putIfAbsent(kid, signingKey(members));
+                } catch (ParseException | JOSEException | GeneralSecurityException | RuntimeException e) {
+                    skipped.accept("'" + PlainText.of(kid) + "': " + PlainText.of(Explanation.of(e)));
+                }
             }
         }
         return Map.copyOf(keys);
     }
 
-    /** Some providers send only a certificate and a key id, although the RFC demands the type of the key. */
-    private static void ofItsCertificate(Map<String, Object> one, Map<String, PublicKey> keys) {
-        try {
-            String kid = JSONObjectUtils.getString(one, "kid");
-            List<String> chain = JSONObjectUtils.getStringList(one, "x5c");
-            X509Certificate leaf =
-                    chain == null || chain.isEmpty() ? null : X509CertUtils.parse(new Base64(chain.get(0)).decode());
-            if (kid != null
-                    && leaf != null
-                    && !KeyUse.ENCRYPTION.getValue().equals(one.get("use"))
-                    && ForeignSignature.isPossible(leaf.getPublicKey())) {
-                keys.putIfAbsent(kid, leaf.getPublicKey());
+    private static PublicKey signingKey(Map<?, ?> members)
+            throws ParseException, JOSEException, GeneralSecurityException {
+        Map<String, Object> material = new LinkedHashMap<>();
+        for (String name : KEY_MATERIAL) {
+            if (members.get(name) instanceof String value && !value.isEmpty()) {
+                material.put(name, value);
             }
-        } catch (ParseException | RuntimeException e) {
-            // An invalid key is ignored, as in every other form.
         }
+        boolean spelledOut = material.containsKey("kty") && (material.containsKey("n") || material.containsKey("x"));
+        // Some providers send only a certificate, although the RFC demands the key itself.
+        PublicKey key = !spelledOut && members.get("x5c") instanceof List<?> chain && !chain.isEmpty()
+                ? X509CertUtils.parseWithException(new Base64(String.valueOf(chain.get(0))).decode())
+                        .getPublicKey()
+                : publicKey(JWK.parse(material));
+        if (!ForeignSignature.isPossible(key)) {
+            throw new GeneralSecurityException("this " + key.getAlgorithm() + " key is too short or has another curve"
+                    + " (expected: RSA of 2048 bits or more, P-256, P-384, P-521 or Ed25519)");
+        }
+        return key;
     }
 
-    private static Optional<JWK> read(Map<String, Object> one) {
-        try {
-            return Optional.of(JWK.parse(one));
-        } catch (ParseException | RuntimeException e) {
-            return Optional.empty();
+    private static PublicKey publicKey(JWK jwk) throws JOSEException, GeneralSecurityException {
+        if (jwk instanceof RSAKey rsa) {
+            return rsa.toRSAPublicKey();
         }
-    }
-
-    private static Optional<PublicKey> key(JWK jwk) {
-        if (KeyUse.ENCRYPTION.equals(jwk.getKeyUse())) {
-            return Optional.empty();
+        if (jwk instanceof ECKey ec) {
+            return ec.toECPublicKey();
         }
-        try {
-            PublicKey key = null;
-            if (jwk instanceof RSAKey rsa) {
-                key = rsa.toRSAPublicKey();
-            } else if (jwk instanceof ECKey ec) {
-                key = ec.toECPublicKey();
-            } else if (jwk instanceof OctetKeyPair pair && Curve.Ed25519.equals(pair.getCurve())) {
-                key = ed25519(pair.getX().decode());
-            }
-            return Optional.ofNullable(key).filter(ForeignSignature::isPossible);
-        } catch (JOSEException | GeneralSecurityException e) {
-            return Optional.empty();
+        if (jwk instanceof OctetKeyPair pair && Curve.Ed25519.equals(pair.getCurve())) {
+            return ed25519(pair.getX().decode());
         }
+        throw new GeneralSecurityException("a key of type " + jwk.getKeyType() + " (expected: RSA, EC or Ed25519)");
     }
 
     private static PublicKey ed25519(byte[] x) throws GeneralSecurityException {

@@ -12,6 +12,8 @@ import java.security.PublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +48,7 @@ final class SignerKeys {
     static final Duration KEPT_IN_AN_OUTAGE = Duration.ofDays(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(SignerKeys.class);
+    private static final int NAMED_IN_LOG = 5;
     private static final Duration TO_END_A_CALL = Duration.ofMillis(500);
 
     /** Downloads the text at an address. Blocks. */
@@ -89,6 +92,7 @@ final class SignerKeys {
     private final class Keys {
         private final ExternalJwtSigner signer;
         private final DailyWarning warning = new DailyWarning(clock, LOG::warn);
+        private final DailyWarning skippedKeys = new DailyWarning(clock, LOG::warn);
         private Map<String, PublicKey> keys = Map.of();
         private Instant fetchedAt = Instant.EPOCH;
         private Instant triedAt = Instant.EPOCH;
@@ -154,7 +158,16 @@ final class SignerKeys {
 
         private Map<String, PublicKey> download(String address) {
             try {
-                return PublicKeys.ofKeySet(download.get(address));
+                List<String> skipped = new ArrayList<>();
+                Map<String, PublicKey> usable = PublicKeys.ofKeySet(download.get(address), skipped::add);
+                if (skipped.isEmpty()) {
+                    skippedKeys.over();
+                } else {
+                    skippedKeys.because("external JWT signer '" + signer.name() + "' (" + signer.id() + "): skipped "
+                            + skipped.size() + " of the keys at " + address + ", so their tokens are refused: "
+                            + String.join("; ", skipped.subList(0, Math.min(skipped.size(), NAMED_IN_LOG))));
+                }
+                return usable;
             } catch (IOException e) {
                 throw new CompletionException(e);
             }

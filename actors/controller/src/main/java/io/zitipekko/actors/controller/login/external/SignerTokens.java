@@ -1,7 +1,6 @@
 package io.zitipekko.actors.controller.login.external;
 
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.login.TokenAnswer;
@@ -20,6 +19,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.token.ForeignSignature;
+import io.zitipekko.actors.token.ForeignToken;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.InvalidTokenException.Reason;
 import io.zitipekko.actors.token.TrustedKeys;
@@ -223,11 +223,11 @@ public final class SignerTokens implements ExternalTokens {
         if (token.length() > LONGEST) {
             return unknown("a token of " + token.length() + " characters (expected: at most " + LONGEST + ")");
         }
-        SignedJWT jwt;
+        ForeignToken jwt;
         JWTClaimsSet claims;
         try {
-            jwt = SignedJWT.parse(token);
-            claims = jwt.getJWTClaimsSet();
+            jwt = ForeignToken.parse(token);
+            claims = jwt.claims();
         } catch (ParseException | IllegalArgumentException e) {
             return unknown("not a readable signed token");
         }
@@ -241,7 +241,7 @@ public final class SignerTokens implements ExternalTokens {
             return unknown("no enabled external signer has the issuer '" + PlainText.of(String.valueOf(issuer)) + "'");
         }
         ExternalJwtSigner signer = found.get();
-        String kid = jwt.getHeader().getKeyID();
+        String kid = jwt.header().getKeyID();
         if (kid == null || kid.isEmpty() || isOfController(kid)) {
             return CompletableFuture.completedFuture(invalid(
                     signer,
@@ -258,8 +258,8 @@ public final class SignerTokens implements ExternalTokens {
         }
     }
 
-    private Judgement judge(SignedJWT jwt, JWTClaimsSet claims, ExternalJwtSigner signer, Optional<PublicKey> key) {
-        String kid = PlainText.of(jwt.getHeader().getKeyID());
+    private Judgement judge(ForeignToken jwt, JWTClaimsSet claims, ExternalJwtSigner signer, Optional<PublicKey> key) {
+        String kid = PlainText.of(jwt.header().getKeyID());
         if (key.isEmpty()) {
             return invalid(signer, "signer " + signer.id() + " has no key '" + kid + "'");
         }

@@ -1,0 +1,40 @@
+package io.zitipekko.actors.token;
+
+import com.nimbusds.jose.Header;
+import com.nimbusds.jose.JOSEObject;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.util.Base64URL;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.jwt.JWTClaimsSet;
+import java.text.ParseException;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A signed JWT of another issuer, not verified yet. The library would refuse it for an odd value in a header parameter or
+ * claim that nothing here reads, so it does not get those.
+ *
+ * @param signedText the encoded header and claims, as the issuer signed them
+ */
+public record ForeignToken(JWSHeader header, JWTClaimsSet claims, String signedText, Base64URL signature) {
+    private static final Set<String> USED_PARAMETERS = Set.of("alg", "kid", "crit");
+
+    public static ForeignToken parse(String token) throws ParseException {
+        Base64URL[] parts = JOSEObject.split(token);
+        if (parts.length != 3) {
+            throw new ParseException("an encrypted token (expected: a signed one)", 0);
+        }
+        Map<String, Object> header = JSONObjectUtils.parse(parts[0].decodeToString(), Header.MAX_HEADER_STRING_LENGTH);
+        header.keySet().retainAll(USED_PARAMETERS);
+        Map<String, Object> claims = JSONObjectUtils.parse(parts[1].decodeToString());
+        claims.computeIfPresent("jti", (name, id) -> String.valueOf(id));
+        claims.computeIfPresent("iat", (name, time) -> time instanceof Number ? time : null);
+        return new ForeignToken(
+                JWSHeader.parse(header), JWTClaimsSet.parse(claims), parts[0] + "." + parts[1], parts[2]);
+    }
+
+    @Override
+    public String toString() {
+        return "ForeignToken[***]";
+    }
+}
