@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockoutKeeper extends AbstractBehavior<LockoutKeeper.Command> {
     private static final Duration SWEEP_EVERY = Duration.ofMinutes(1);
+    private static final Duration LONGEST_TIMER = Duration.ofDays(100);
     private static final Duration RETRY = Duration.ofMillis(500);
     /** Changes under way at the same time. */
     private static final int AT_ONCE = 100;
@@ -48,6 +49,9 @@ public final class LockoutKeeper extends AbstractBehavior<LockoutKeeper.Command>
     private record TimeIsUp() implements Command {}
 
     private record Retry() implements Command {}
+
+    /** A lockout that began while the clock was ahead has lasted for its whole duration. Also the key of its timer. */
+    private record Served(IdentityId identity, Instant until) implements Command {}
 
     private record Tried(IdentityId identity, @Nullable Throwable failure) implements Command {}
 
@@ -100,6 +104,7 @@ public final class LockoutKeeper extends AbstractBehavior<LockoutKeeper.Command>
                 .onMessage(Disabled.class, this::onDisabled)
                 .onMessage(TimeIsUp.class, m -> look())
                 .onMessage(Retry.class, m -> look())
+                .onMessage(Served.class, this::onServed)
                 .onMessage(Tried.class, this::onTried)
                 .onSignal(PostStop.class, signal -> onEnd())
                 .onSignal(PreRestart.class, signal -> onEnd())
@@ -133,13 +138,34 @@ public final class LockoutKeeper extends AbstractBehavior<LockoutKeeper.Command>
             } else if (!now.isBefore(until)) {
                 each.remove();
                 enable(identity);
-            } else if (until.isBefore(next)) {
-                next = until;
+            } else {
+                measureIfAhead(identity, until, now);
+                next = until.isBefore(next) ? until : next;
             }
         }
         if (!disabled.isEmpty()) {
             timers.startSingleTimer(new TimeIsUp(), Duration.between(now, next));
         }
+        return this;
+    }
+
+    /** The stored end is as wrong as the stored beginning. A timer measures the duration, whatever the clock does. */
+    private void measureIfAhead(Identity identity, Instant until, Instant now) {
+        Instant since = identity.disabledAt();
+        Served served = new Served(identity.id(), until);
+        if (since != null && since.isAfter(now) && !timers.isTimerActive(served)) {
+            Duration duration = Duration.between(since, until);
+            if (duration.compareTo(LONGEST_TIMER) < 0) {
+                timers.startSingleTimer(served, duration);
+            }
+        }
+    }
+
+    private Behavior<Command> onServed(Served served) {
+        model.view()
+                .get(Identities.TYPE, served.identity())
+                .filter(identity -> served.until().equals(identity.disabledUntil()))
+                .ifPresent(this::enable);
         return this;
     }
 

@@ -84,4 +84,17 @@ class LockoutKeeperTest {
 
         awaitEnabled("ann");
     }
+
+    @Test
+    void aLockoutThatBeganWhileTheClockWasAheadLastsForItsDuration() {
+        Instant ahead = Instant.now().plusSeconds(7200);
+        propose(
+                Samples.put(Samples.identity("long").withDisabled(ahead, ahead.plusSeconds(3600))),
+                Samples.put(Samples.identity("short").withDisabled(ahead, ahead.plusMillis(50))));
+
+        KIT.spawn(LockoutKeeper.create(model, InstantSource.system()));
+
+        awaitEnabled("short");
+        assertThat(identity("long").disabledAt()).isNotNull();
+    }
 }

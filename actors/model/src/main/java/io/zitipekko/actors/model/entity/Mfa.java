@@ -3,6 +3,7 @@ package io.zitipekko.actors.model.entity;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.MfaId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +31,43 @@ public record Mfa(
         int wrongCodes,
         @Nullable Instant pausedUntil)
         implements Entity, MfaBuilder.With {
+    /**
+     * After this many wrong codes in a row, codes are refused for 30 seconds. Each further wrong code doubles this pause, up
+     * to one day. An attacker who knows the password therefore has about 400 guesses per year, and one guess in 300,000 is
+     * correct.
+     */
+    public static final int FREE_WRONG_CODES = 5;
+
+    /** The clocks of two controllers may differ this much. A stored time that is further ahead is wrong. */
+    public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+
     public Mfa {
         recoveryCodes = Immutable.list(recoveryCodes);
     }
 
     /** Whether codes are refused at this time because there were too many wrong ones. */
     public boolean paused(Instant now) {
-        return pausedUntil != null && now.isBefore(pausedUntil);
+        // A pause that begins in the future was stored while the clock was ahead.
+        return pausedUntil != null
+                && now.isBefore(pausedUntil)
+                && !now.plus(CLOCK_SKEW).isBefore(pausedUntil.minus(pause(wrongCodes)));
+    }
+
+    /** This enrollment after one more wrong code. */
+    public Mfa withWrongCode(Instant now) {
+        int wrong = wrongCodes + 1;
+        return with().wrongCodes(wrong)
+                .pausedUntil(wrong < FREE_WRONG_CODES ? null : now.plus(pause(wrong)))
+                .build();
+    }
+
+    private static Duration pause(int wrong) {
+        // 16 doublings already exceed the longest pause. The limit prevents an overflow.
+        Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.max(0, Math.min(wrong - FREE_WRONG_CODES, 16)));
+        return pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
     }
 
     @Override

@@ -48,9 +48,18 @@ public record Revocation(
      */
     public Revocation including(Revocation earlier) {
         return with().expiresAt(later(expiresAt, earlier.expiresAt))
-                .issuedBefore(later(issuedBefore, earlier.issuedBefore))
+                .issuedBefore(
+                        type == Type.JTI ? later(issuedBefore, earlier.issuedBefore) : earlier.followedAt(issuedBefore))
                 .identityId(identityId == null ? earlier.identityId : identityId)
                 .build();
+    }
+
+    /**
+     * The time for a revocation that replaces this one. It is always later than this one's, also if the clock was set back
+     * meanwhile. So it ends the logins that this one has spared.
+     */
+    public @Nullable Instant followedAt(@Nullable Instant at) {
+        return later(at, issuedBefore == null ? null : issuedBefore.plusNanos(1));
     }
 
     /** Null is later than each time. */

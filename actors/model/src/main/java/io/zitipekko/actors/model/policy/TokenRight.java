@@ -63,19 +63,24 @@ public record TokenRight(
         return later(latest, until(pending));
     }
 
-    private static Instant revoked(Entities entities, Revocation.Type type, String id) {
+    private Instant revoked(Entities entities, Revocation.Type type, String id) {
         return EntityId.isPossible(id)
                 ? until(entities.get(Revocations.TYPE, new RevocationId(id))
                         .filter(revocation -> revocation.type() == type))
                 : Instant.MIN;
     }
 
-    private static Instant until(Optional<Revocation> revocation) {
+    private Instant until(Optional<Revocation> revocation) {
         if (revocation.isEmpty()) {
             return Instant.MIN;
         }
         Instant issuedBefore = revocation.get().issuedBefore();
-        return issuedBefore == null ? Instant.MAX : issuedBefore;
+        if (issuedBefore == null) {
+            return Instant.MAX;
+        }
+        return EarlierRevocations.precedes(revocation.get().id().value(), issuedBefore, apiSessionId)
+                ? Instant.MIN
+                : issuedBefore;
     }
 
     private static Instant later(Instant one, Instant other) {

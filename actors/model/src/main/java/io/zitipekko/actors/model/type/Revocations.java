@@ -37,7 +37,7 @@ public final class Revocations {
     private Revocations() {}
 
     /**
-     * Revokes the identity's tokens that were issued until this time. Returns no change if they are revoked already.
+     * Revokes the identity's tokens that were issued until this time. Returns no change if exactly this was done already.
      */
     public static List<Change> ofIdentity(Identity identity, Instant until, Entities entities) {
         return of(Revocation.Type.IDENTITY, identity.id(), until, identity.meta(), entities);
@@ -65,12 +65,13 @@ public final class Revocations {
         RevocationId revoked = new RevocationId(id.value());
         Revocation before = entities.get(TYPE, revoked).orElse(null);
         // A revocation of another type was made for this id by mistake. It ends none of these tokens.
-        if (before != null
-                && before.type() == type
-                && (before.issuedBefore() == null || at != null && before.ends(at))) {
+        Revocation earlier = before != null && before.type() == type ? before : null;
+        if (earlier != null
+                && (earlier.issuedBefore() == null || earlier.meta().createdAt().equals(at))) {
             return List.of();
         }
         Entity.Meta made = Entity.Meta.created(at == null ? meta.updatedAt() : at, Map.of());
-        return List.of(new Change.Put<>(TYPE, new Revocation(revoked, made, type, null, at), before));
+        Instant until = earlier == null ? at : earlier.followedAt(at);
+        return List.of(new Change.Put<>(TYPE, new Revocation(revoked, made, type, null, until), before));
     }
 }

@@ -3,6 +3,14 @@ package io.zitipekko.actors.router.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Revocation;
+import io.zitipekko.actors.model.id.RevocationId;
+import io.zitipekko.actors.model.policy.EarlierRevocations;
+import io.zitipekko.actors.model.type.Revocations;
+import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.router.edge.session.AccessToken;
 import io.zitipekko.actors.router.edge.session.AccessTokens;
 import io.zitipekko.actors.token.InvalidTokenException;
@@ -15,6 +23,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AccessTokensTest {
@@ -44,6 +54,35 @@ class AccessTokensTest {
 
         assertThat(before.endedBy(model, now)).contains("identity revoked");
         assertThat(after.endedBy(model, now)).isEmpty();
+    }
+
+    @Test
+    void aRevocationByAClockThatWasAheadSparesLaterLogins() throws Exception {
+        Instant now = Instant.now();
+        Instant ahead = now.plusSeconds(7200);
+        InMemoryModel controller = InMemoryModel.create();
+        Revocation revocation = new Revocation(
+                new RevocationId("client"),
+                Entity.Meta.created(ahead, Map.of()),
+                Revocation.Type.IDENTITY,
+                null,
+                ahead);
+        controller
+                .propose(new Proposal(
+                        List.of(new Change.Put<>(Revocations.TYPE, revocation, null)), Proposal.Author.CONTROLLER))
+                .toCompletableFuture()
+                .join();
+        String session = EarlierRevocations.newSession(controller.view(), Stream.of("client"), now)
+                .value();
+        AccessToken earlier = verified(claims().build());
+        AccessToken later = verified(claims().claim("z_asid", session).build());
+
+        model.revokeIdentity("client", ahead);
+
+        assertThat(earlier.endedBy(model, now)).contains("identity revoked");
+        assertThat(later.endedBy(model, now)).isEmpty();
+        model.revokeIdentity("client", revocation.followedAt(now));
+        assertThat(later.endedBy(model, now)).contains("identity revoked");
     }
 
     @Test

@@ -113,7 +113,7 @@ public final class StoredOneTimePasswords implements OneTimePasswords {
                                     taken.get()
                                             .with()
                                             .verified(true)
-                                            .meta(mfa.meta().touched(now))
+                                            .meta(verifiedAt(mfa.meta(), now))
                                             .build(),
                                     mfa));
                             session.ifPresent(id -> complete(view, id, now, changes));
@@ -289,7 +289,7 @@ public final class StoredOneTimePasswords implements OneTimePasswords {
     }
 
     private static <T> Verdict<T> wrong(Mfa mfa, Instant now) {
-        Mfa counted = WrongCodes.counted(mfa, now);
+        Mfa counted = mfa.withWrongCode(now);
         String notice = counted.pausedUntil() == null
                 ? null
                 : "identity " + mfa.identityId() + " gave " + counted.wrongCodes()
@@ -298,18 +298,22 @@ public final class StoredOneTimePasswords implements OneTimePasswords {
     }
 
     private static Optional<Mfa> byApp(Mfa mfa, String code, Instant now, Use use) {
-        long last = use == Use.LOGIN ? mfa.lastStep() : mfa.lastStep() - 1;
+        // A code that was accepted while the clock was ahead must not use up all codes until then.
+        long used = mfa.lastStep() > TotpCode.stepAt(now.plus(Mfa.CLOCK_SKEW)) ? 0 : mfa.lastStep();
+        long last = use == Use.LOGIN ? used : used - 1;
         OptionalLong step = TotpCode.step(mfa.secret(), code, now, last);
         return step.isEmpty()
                 ? Optional.empty()
                 : Optional.of(mfa.with()
-                        .lastStep(
-                                use == Use.CONFIRMATION
-                                        ? Math.max(mfa.lastStep(), step.getAsLong() - 1)
-                                        : step.getAsLong())
+                        .lastStep(use == Use.CONFIRMATION ? Math.max(used, step.getAsLong() - 1) : step.getAsLong())
                         .wrongCodes(0)
                         .pausedUntil(null)
                         .build());
+    }
+
+    /** Codes count only for logins after the enrollment's creation, which may have been stored while the clock was ahead. */
+    private static Meta verifiedAt(Meta meta, Instant now) {
+        return meta.createdAt().isAfter(now) ? Meta.created(now, meta.tags()) : meta.touched(now);
     }
 
     /** Marks the second factor of an API session as given. Does nothing if the session has ended. */

@@ -36,7 +36,7 @@ final class TotpCode {
     static OptionalLong step(String secret, String code, Instant now, long last) {
         byte[] key = key(secret);
         byte[] given = code.getBytes(StandardCharsets.UTF_8);
-        long current = now.getEpochSecond() / STEP.toSeconds();
+        long current = stepAt(now);
         OptionalLong found = OptionalLong.empty();
         for (long step = current - TOLERANCE; step <= current + TOLERANCE; step++) {
             boolean equal = MessageDigest.isEqual(of(key, step).getBytes(StandardCharsets.UTF_8), given);
@@ -55,7 +55,7 @@ final class TotpCode {
     /** Whether this is the code of a certain step, and that code was valid at each of the times. */
     static boolean isOfStep(String secret, String code, long step, Instant... times) {
         for (Instant time : times) {
-            if (Math.abs(time.getEpochSecond() / STEP.toSeconds() - step) > TOLERANCE) {
+            if (Math.abs(stepAt(time) - step) > TOLERANCE) {
                 return false;
             }
         }
@@ -65,7 +65,11 @@ final class TotpCode {
 
     /** The code at a certain time. */
     static String at(String secret, Instant time) {
-        return of(key(secret), time.getEpochSecond() / STEP.toSeconds());
+        return of(key(secret), stepAt(time));
+    }
+
+    static long stepAt(Instant time) {
+        return time.getEpochSecond() / STEP.toSeconds();
     }
 
     private static byte[] key(String secret) {

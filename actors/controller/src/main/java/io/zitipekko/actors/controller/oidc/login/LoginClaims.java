@@ -7,8 +7,9 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.CaId;
+import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.policy.EarlierRevocations;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.token.oidc.OidcClaims;
@@ -18,8 +19,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the claims for the tokens of a log-in, when its first factor is accepted (protocol/05 section 6.5). */
@@ -50,7 +52,7 @@ final class LoginClaims {
                 .tokenId("")
                 .issuer("")
                 .identityId(identity.id())
-                .apiSessionId(new ApiSessionId(UUID.randomUUID().toString()))
+                .apiSessionId(EarlierRevocations.newSession(view, revocable(passed, view), begun))
                 .clientId(request.clientId())
                 .authTime(now)
                 .issuedAt(begun)
@@ -97,6 +99,17 @@ final class LoginClaims {
                 .map(CaId::value)
                 .or(() -> passed.signerLogin().map(login -> login.signer().value()))
                 .orElse(null);
+    }
+
+    /** The ids whose revocations end the tokens of this login. */
+    private static Stream<String> revocable(LoginCheck.Passed passed, ModelView view) {
+        Identity identity = passed.identity();
+        String secondSigner = view.get(AuthPolicies.TYPE, identity.authPolicyId())
+                .map(policy -> policy.secondary().requiredSigner())
+                .map(ExternalJwtSignerId::value)
+                .orElse(null);
+        return Stream.of(identity.id().value(), passed.authenticatorId().value(), vouchedBy(passed), secondSigner)
+                .filter(Objects::nonNull);
     }
 
     private static Optional<Authenticator.Certificate> certificate(LoginCheck.Passed passed, ModelView view) {

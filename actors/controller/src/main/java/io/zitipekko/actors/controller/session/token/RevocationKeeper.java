@@ -144,7 +144,10 @@ public final class RevocationKeeper extends AbstractBehavior<RevocationKeeper.Co
                     batch.addAll(sessions);
                     break;
                 }
-                batch.add(new Change.Put<>(Revocations.TYPE, revocation.withExpiresAt(now.plus(lifetime)), revocation));
+                // Tokens from a time at which the clock was ahead expire later.
+                Instant last = revocation.issuedBefore();
+                Instant expiry = (last != null && last.isAfter(now) ? last : now).plus(lifetime);
+                batch.add(new Change.Put<>(Revocations.TYPE, revocation.withExpiresAt(expiry), revocation));
             } else if (revocation.expiresAt().plus(WRONG_CLOCK).isBefore(now)) {
                 // The first change fails if somebody has revoked the same id again in this moment.
                 batch.add(new Change.Put<>(Revocations.TYPE, revocation, revocation));

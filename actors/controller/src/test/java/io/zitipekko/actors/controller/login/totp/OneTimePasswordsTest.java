@@ -177,7 +177,7 @@ class OneTimePasswordsTest {
         String code = code(mfa);
         assertThat(get(passwords.check(ANNA, code))).isTrue();
 
-        for (int i = 0; i <= WrongCodes.FREE; i++) {
+        for (int i = 0; i <= Mfa.FREE_WRONG_CODES; i++) {
             assertThat(get(passwords.check(ANNA, code))).isFalse();
         }
 
@@ -188,7 +188,7 @@ class OneTimePasswordsTest {
     void textsThatCannotBeCodesDoNotLockTheirUserOut() {
         Mfa mfa = enrolled();
 
-        for (int i = 0; i < 2 * WrongCodes.FREE; i++) {
+        for (int i = 0; i < 2 * Mfa.FREE_WRONG_CODES; i++) {
             assertThat(get(passwords.check(ANNA, ""))).isFalse();
             assertThat(get(passwords.check(ANNA, "8f4b48er"))).isFalse();
             assertThat(get(passwords.recoveryCodes(ANNA, mfa.recoveryCodes().get(0))))
@@ -216,7 +216,7 @@ class OneTimePasswordsTest {
         Mfa mfa = enrolled();
 
         assertThat(atOnce(100, () -> controller().check(ANNA, WRONG))).doesNotContain(true);
-        assertThat(mfa().wrongCodes()).isEqualTo(WrongCodes.FREE);
+        assertThat(mfa().wrongCodes()).isEqualTo(Mfa.FREE_WRONG_CODES);
         assertThat(get(controller().check(ANNA, code(mfa))))
                 .as("the right one, too early")
                 .isFalse();
@@ -237,7 +237,7 @@ class OneTimePasswordsTest {
         Instant end = now.plus(Duration.ofDays(365));
 
         for (Instant time = now; time.isBefore(end); ) {
-            mfa = WrongCodes.counted(mfa, time);
+            mfa = mfa.withWrongCode(time);
             time = mfa.pausedUntil() == null ? time : mfa.pausedUntil();
         }
 
@@ -281,6 +281,36 @@ class OneTimePasswordsTest {
     }
 
     /** An enrollment that counts; the code that verified it belongs to an earlier step. */
+    @Test
+    void aPauseThatBeganWhileTheClockWasAheadEndsWithItsCorrection() {
+        Mfa mfa = enrolled();
+        now = now.plusSeconds(7200);
+        assertThat(get(passwords.check(ANNA, code(mfa)))).isTrue();
+        for (int i = 0; i < Mfa.FREE_WRONG_CODES; i++) {
+            get(passwords.check(ANNA, WRONG));
+        }
+        assertThat(mfa().paused(now.minusSeconds(60)))
+                .as("at a controller that is a little behind")
+                .isTrue();
+
+        now = now.minusSeconds(7200);
+
+        assertThat(get(passwords.check(ANNA, code(mfa)))).isTrue();
+        assertThat(get(passwords.check(ANNA, code(mfa))))
+                .as("the same code again")
+                .isFalse();
+    }
+
+    @Test
+    void anEnrollmentThatBeganWhileTheClockWasAheadCountsFromItsVerification() {
+        Mfa mfa = get(passwords.enroll(ANNA, AUTHOR));
+        now = now.minusSeconds(7200);
+
+        assertThat(get(passwords.verify(ANNA, code(mfa), AUTHOR))).isTrue();
+
+        assertThat(mfa().meta().createdAt()).isEqualTo(now);
+    }
+
     private Mfa enrolled() {
         Mfa mfa = get(passwords.enroll(ANNA, AUTHOR));
         assertThat(get(passwords.verify(ANNA, code(mfa), AUTHOR))).isTrue();

@@ -2,6 +2,7 @@ package io.zitipekko.actors.router.edge.session;
 
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.EarlierRevocations;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.time.Instant;
@@ -48,18 +49,21 @@ public record AccessToken(
         if (model.isApiSessionRevoked(apiSessionId.value())) {
             return Optional.of("API session revoked");
         }
-        if (model.identityRevokedBefore(identityId).filter(this::isNotAfter).isPresent()) {
+        if (model.identityRevokedBefore(identityId)
+                .filter(time -> isEndedBy(identityId.value(), time))
+                .isPresent()) {
             return Optional.of("identity revoked");
         }
         return credentials.stream().anyMatch(credential -> model.credentialRevokedBefore(credential)
-                        .filter(this::isNotAfter)
+                        .filter(time -> isEndedBy(credential, time))
                         .isPresent())
                 ? Optional.of("access token revoked")
                 : Optional.empty();
     }
 
     /** Compares seconds, because tokens contain no smaller unit. */
-    private boolean isNotAfter(Instant revokedBefore) {
-        return since.getEpochSecond() <= revokedBefore.getEpochSecond();
+    private boolean isEndedBy(String revokedId, Instant revokedBefore) {
+        return since.getEpochSecond() <= revokedBefore.getEpochSecond()
+                && !EarlierRevocations.precedes(revokedId, revokedBefore, apiSessionId);
     }
 }
