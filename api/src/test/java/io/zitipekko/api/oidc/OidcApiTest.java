@@ -222,7 +222,16 @@ class OidcApiTest {
 
     private String authorizeAt(String host, String redirect) throws IOException {
         String query = LoginClient.encoded(
-                "client_id", "openziti", "response_type", "code", "scope", "openid", "redirect_uri", redirect);
+                "client_id",
+                "openziti",
+                "response_type",
+                "code",
+                "scope",
+                "openid",
+                "code_challenge",
+                "any",
+                "redirect_uri",
+                redirect);
         try (Socket socket = world.nobody().getSocketFactory().createSocket("localhost", world.port)) {
             socket.getOutputStream()
                     .write(("GET /oidc/authorize?" + query + " HTTP/1.1\r\nHost: " + host

@@ -116,6 +116,58 @@ class TokenGrantTest {
                 .isAfter(before.getIssueTime());
     }
 
+    @Test
+    void aNarrowerScopeAtARefreshIsForThatAccessTokenOnly() throws Exception {
+        JsonNode narrowed = refresh(
+                        device,
+                        device.tokensByCertificate().get("refresh_token").asText(),
+                        "scope",
+                        "openid")
+                .json();
+        Answer whole = refresh(device, narrowed.get("refresh_token").asText(), "scope", "openid offline_access");
+
+        assertThat(claims(narrowed, "access_token").getStringListClaim("scopes"))
+                .containsExactly("openid");
+        assertThat(whole.status()).as(whole.response().body()).isEqualTo(200);
+    }
+
+    @Test
+    void aLoginWithoutPkceIsRefusedBeforeThePassword() {
+        for (Answer answer :
+                List.of(person.authorize("code_challenge", ""), person.authorize("code_challenge_method", "plain"))) {
+            assertThat(answer.header("location")).startsWith(LoginClient.REDIRECT);
+            assertThat(answer.parameter("error")).isEqualTo("invalid_request");
+            assertThat(answer.parameter("state")).isEqualTo("st&te");
+        }
+    }
+
+    @Test
+    void aRevocationByAClockThatWasAheadEndsEarlierLoginsOnly() {
+        LoginClient bob = new LoginClient(world.device("bob"), world.port);
+        String before = bob.tokensByCertificate().get("refresh_token").asText();
+        disableAndEnable("bob", Instant.now().plus(Duration.ofHours(2)));
+
+        String after = bob.tokensByCertificate().get("refresh_token").asText();
+
+        assertThat(refresh(bob, before).status()).isEqualTo(400);
+        assertThat(refresh(bob, after).status()).isEqualTo(200);
+        disableAndEnable("bob", Instant.now());
+        assertThat(refresh(bob, after).status())
+                .as("revoked by the corrected clock")
+                .isEqualTo(400);
+        assertThat(refresh(bob, bob.tokensByCertificate().get("refresh_token").asText())
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private void disableAndEnable(String id, Instant at) {
+        Identity enabled =
+                world.model.view().get(Identities.TYPE, new IdentityId(id)).orElseThrow();
+        Identity disabled = enabled.withDisabled(at, null);
+        world.change(new Change.Put<>(Identities.TYPE, disabled, enabled));
+        world.change(new Change.Put<>(Identities.TYPE, enabled, disabled));
+    }
+
     /** Older C SDKs request the next token only when {@code expires_in} is over. */
     @Test
     void clientsRequestTheNextTokenWhileTheirOwnIsValid() throws Exception {

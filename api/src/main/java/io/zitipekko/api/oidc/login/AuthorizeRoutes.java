@@ -64,6 +64,20 @@ public final class AuthorizeRoutes {
         if (parameters.words("prompt").equals(List.of("none"))) {
             return Answers.redirect(Answers.with(redirect, "error", "login_required", "state", state));
         }
+        String challenge = parameters.get("code_challenge").orElse("");
+        if (challenge.isEmpty()
+                || !parameters.get("code_challenge_method").orElse("S256").equals("S256")) {
+            // Such a login would fail at the token endpoint, after the user has typed the password (RFC 7636 section
+            // 4.4.1).
+            return Answers.redirect(Answers.with(
+                    redirect,
+                    "error",
+                    "invalid_request",
+                    "error_description",
+                    "PKCE is required: send code_challenge with code_challenge_method S256",
+                    "state",
+                    state));
+        }
         AuthorizationRequest begun = context.services()
                 .requests()
                 .begin(
@@ -71,7 +85,7 @@ public final class AuthorizeRoutes {
                         redirect,
                         state,
                         parameters.get("nonce").orElse(""),
-                        parameters.get("code_challenge").orElse(""),
+                        challenge,
                         scopes.stream().filter(SCOPES::contains).toList(),
                         parameters.all("configTypes"));
         ApiResponse answer = Answers.redirect("/oidc/login/" + page(request, parameters) + "?authRequestID="

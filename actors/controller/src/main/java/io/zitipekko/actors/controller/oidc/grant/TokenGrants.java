@@ -167,7 +167,8 @@ public final class TokenGrants {
                 .thenApply(certified -> {
                     List<String> scopes = certified.claims().scopes();
                     TokenIssuer issuer = issuer(client, certified, identity, Instant.MAX, "refreshed");
-                    OidcClaims next = issuer.refreshClaims(former);
+                    // A narrower scope is for this access token only (RFC 6749 section 6).
+                    OidcClaims next = issuer.refreshClaims(former).withScopes(former.scopes());
                     String access = issuer.access();
                     IssuedTokens issued = new IssuedTokens(
                             access,
