@@ -60,7 +60,7 @@ public record ZitiIdentityFile(
     }
 
     private static URI checked(URI controller) {
-        if (!"https".equals(controller.getScheme()) || controller.getHost() == null) {
+        if (!"https".equals(controller.getScheme()) || !ControllerUrl.hasHost(controller)) {
             throw new IllegalArgumentException("controller '" + controller + "' (expected: https://host:port)");
         }
         return controller;

@@ -2,7 +2,9 @@ package io.zitipekko.sdk.enroll;
 
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.tls.PeerTrust;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connects to a controller that cannot be verified yet. First gets the certificate that the controller presents, and
  * uses it only to check the signature of an enrollment token. If the signature is good, an SSL context trusts exactly
- * this certificate. The JDK checks the host name both times.
+ * this certificate. The certificate must name the host both times.
  */
 final class PinnedLeaf {
     private PinnedLeaf() {}
@@ -50,7 +52,7 @@ final class PinnedLeaf {
         return context(new Leaf(leaf, new AtomicReference<>()));
     }
 
-    private static SSLContext context(X509TrustManager trust) {
+    static SSLContext context(X509TrustManager trust) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {trust}, null);
@@ -60,11 +62,8 @@ final class PinnedLeaf {
         }
     }
 
-    /**
-     * Trusts one certificate, or any when {@code expected} is null. This is not an X509ExtendedTrustManager, so the JDK
-     * adds its own check of the host name.
-     */
-    private static final class Leaf implements X509TrustManager {
+    /** Trusts one certificate, or any when {@code expected} is null. The JDK's check of names would refuse underscores. */
+    private static final class Leaf extends PeerTrust {
         private final @Nullable X509Certificate expected;
         private final AtomicReference<X509Certificate> seen;
 
@@ -74,7 +73,7 @@ final class PinnedLeaf {
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        protected void checkServer(X509Certificate[] chain, @Nullable String host) throws CertificateException {
             if (chain.length == 0) {
                 throw new CertificateException("the controller presented no certificate");
             }
@@ -82,17 +81,11 @@ final class PinnedLeaf {
                 throw new CertificateException(
                         "the controller presented another certificate than the one that signed the token");
             }
+            if (host == null || !CertificateNames.covers(chain[0], host)) {
+                throw new CertificateException("the controller's certificate is not for host '" + host + "' but for "
+                        + CertificateNames.hosts(chain[0]));
+            }
             seen.set(chain[0]);
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-            throw new CertificateException("not a server");
-        }
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
         }
     }
 }

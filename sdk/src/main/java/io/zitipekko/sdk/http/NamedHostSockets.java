@@ -1,8 +1,10 @@
 package io.zitipekko.sdk.http;
 
+import io.zitipekko.transport.tls.SslEngines;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.List;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -15,37 +17,41 @@ final class NamedHostSockets extends SSLSocketFactory {
         this.sockets = sockets;
     }
 
-    private static Socket checkingNames(Socket socket) {
+    private static Socket checkingNames(Socket socket, String host) {
         SSLSocket tls = (SSLSocket) socket;
         SSLParameters parameters = tls.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        if (host.contains("_")) {
+            // The JDK would leave such a name out, and a server with several certificates might show the wrong one.
+            parameters.setServerNames(List.of(SslEngines.serverName(host)));
+        }
         tls.setSSLParameters(parameters);
         return tls;
     }
 
     @Override
     public Socket createSocket(Socket connected, String host, int port, boolean autoClose) throws IOException {
-        return checkingNames(sockets.createSocket(connected, host, port, autoClose));
+        return checkingNames(sockets.createSocket(connected, host, port, autoClose), host);
     }
 
     @Override
     public Socket createSocket(String host, int port) throws IOException {
-        return checkingNames(sockets.createSocket(host, port));
+        return checkingNames(sockets.createSocket(host, port), host);
     }
 
     @Override
     public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
-        return checkingNames(sockets.createSocket(host, port, local, localPort));
+        return checkingNames(sockets.createSocket(host, port, local, localPort), host);
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port) throws IOException {
-        return checkingNames(sockets.createSocket(host, port));
+        return checkingNames(sockets.createSocket(host, port), host.getHostAddress());
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
-        return checkingNames(sockets.createSocket(host, port, local, localPort));
+        return checkingNames(sockets.createSocket(host, port, local, localPort), host.getHostAddress());
     }
 
     @Override

@@ -149,7 +149,7 @@ public final class Login {
         all.add(beside(site, api.path("path").asText("/oidc")));
         for (JsonNode url : api.path("apiBaseUrls")) {
             URI uri = URI.create(url.asText());
-            if ("https".equals(uri.getScheme()) && uri.getHost() != null) {
+            if ("https".equals(uri.getScheme()) && ControllerUrl.hasHost(uri)) {
                 all.add(uri);
             }
         }

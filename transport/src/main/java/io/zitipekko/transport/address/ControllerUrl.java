@@ -3,6 +3,7 @@ package io.zitipekko.transport.address;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the address of a controller's APIs as people copy it from a browser, a node file, a token or a chat. */
@@ -11,6 +12,10 @@ public final class ControllerUrl {
     private static final Pattern SCHEME = Pattern.compile("^(?i)(https?|tls):(//)?");
     /** Paths of the controller itself. Any path before them is the prefix of a proxy. */
     private static final Pattern OWN_PATHS = Pattern.compile("/+(edge|fabric|oidc|zac|version|\\.well-known)(/.*)?$");
+
+    /** Labels of a host name, and perhaps a port. */
+    private static final Pattern NAME_AND_PORT =
+            Pattern.compile("(?!.*\\.\\.)(?=.*[A-Za-z_])\\w[\\w.-]{0,252}(?::(\\d{1,5}))?");
 
     private ControllerUrl() {}
 
@@ -44,10 +49,21 @@ public final class ControllerUrl {
                 + address.substring("https://".length() + authority.length()));
     }
 
+    /** Whether the address has a host. {@link URI#getHost} finds none with an underscore, which container names often have. */
+    public static boolean hasHost(URI uri) {
+        if (uri.getHost() != null) {
+            return true;
+        }
+        Matcher authority = NAME_AND_PORT.matcher(String.valueOf(uri.getRawAuthority()));
+        return uri.getRawAuthority() != null
+                && authority.matches()
+                && (authority.group(1) == null || Integer.parseInt(authority.group(1)) <= 65_535);
+    }
+
     private static URI parsed(String address, String text) {
         try {
             URI uri = new URI(address);
-            if (uri.getHost() != null && uri.getUserInfo() == null && uri.getPort() <= 65_535) {
+            if (hasHost(uri) && uri.getUserInfo() == null && uri.getPort() <= 65_535) {
                 return uri;
             }
         } catch (URISyntaxException e) {
@@ -57,7 +73,8 @@ public final class ControllerUrl {
     }
 
     private static IllegalArgumentException wrong(String text) {
-        return new IllegalArgumentException("controller '" + text
-                + "' (expected: https://host:port; host names consist of" + " letters, digits, dots and hyphens)");
+        return new IllegalArgumentException(
+                "controller '" + text
+                        + "' (expected: https://host:port; host names consist of letters, digits, dots, hyphens and underscores)");
     }
 }

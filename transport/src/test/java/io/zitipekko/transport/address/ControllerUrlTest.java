@@ -39,7 +39,16 @@ class ControllerUrlTest {
     void namesAnInvalidAddress() {
         assertThatThrownBy(() -> ControllerUrl.base("my controller")).hasMessageContaining("'my controller'");
         assertThatThrownBy(() -> ControllerUrl.base("")).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> ControllerUrl.base("my_host:1280")).hasMessageContaining("hyphens");
+        assertThatThrownBy(() -> ControllerUrl.base("my+host:1280")).hasMessageContaining("hyphens");
         assertThatThrownBy(() -> ControllerUrl.exact("http://c")).hasMessageContaining("https://");
+    }
+
+    @Test
+    void aHostNameMayHaveUnderscores() {
+        assertThat(ControllerUrl.base("Ziti_Controller:1280/edge/client/v1"))
+                .hasToString("https://ziti_controller:1280");
+        for (String wrong : new String[] {"me@a_b:1280", "a_b:65536", "a_b:x", "a_b..c", "1.2.3.4.5"}) {
+            assertThatThrownBy(() -> ControllerUrl.base(wrong)).as(wrong).isInstanceOf(IllegalArgumentException.class);
+        }
     }
 }
