@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.PrivateKey;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +66,31 @@ class EnrollmentTest {
 
         assertThatThrownBy(() -> Enrollment.withOneTimeToken(forged)).hasMessageContaining("is not signed by");
         assertThat(controller.requests).isEmpty();
+    }
+
+    @Test
+    void aTokenOfAnotherControllerUnderTheSameRootEnrolls() throws Exception {
+        RootPins roots = RootPins.of(keys.authority.chain());
+        PrivateKey other = KeyPairs.p256().getPrivate();
+        String old = controller.enrollmentToken("ott", other, Instant.now().minusSeconds(1), roots);
+
+        ZitiIdentityFile file = Enrollment.withOneTimeToken(controller.enrollmentToken("ott", other, later, roots));
+
+        assertThat(file.trust().certificates()).containsExactly(keys.authority.certificate());
+        assertThatThrownBy(() -> Enrollment.withOneTimeToken(old)).hasMessageContaining("has expired");
+    }
+
+    @Test
+    void aServerThatOnlyOffersThePinnedRootDoesNotGetTheToken() throws Exception {
+        TestKeys network = new TestKeys();
+        String token = controller.enrollmentToken(
+                "ott", network.serverKeys.getPrivate(), later, RootPins.of(network.authority.chain()));
+
+        assertThatThrownBy(() -> Enrollment.withOneTimeToken(token)).hasMessageContaining("is not signed by");
+        controller.furtherAuthorities = network.authority.chain();
+        assertThatThrownBy(() -> Enrollment.withOneTimeToken(token)).hasMessageContaining("is not signed by");
+
+        assertThat(controller.requests).isNotEmpty().noneMatch(request -> request.contains("enroll"));
     }
 
     @Test

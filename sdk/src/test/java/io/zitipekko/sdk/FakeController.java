@@ -10,6 +10,7 @@ import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
@@ -21,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPrivateKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The part of the client API that the SDK needs, over real HTTPS. Records all requests. */
@@ -60,6 +63,8 @@ final class FakeController implements AutoCloseable {
     final FakeProvider provider;
     volatile boolean offersOidc;
     /** Whether the identity of each external token exists. */
+    volatile List<X509Certificate> furtherAuthorities = List.of();
+
     volatile boolean isEnrolled;
 
     /** Queries of the services' posture checks, as JSON. */
@@ -104,6 +109,12 @@ final class FakeController implements AutoCloseable {
 
     /** An enrollment token, signed by this key. */
     String enrollmentToken(String method, PrivateKey signer, @Nullable Instant expires) throws Exception {
+        return enrollmentToken(method, signer, expires, null);
+    }
+
+    /** @param roots null for a token of a standalone controller */
+    String enrollmentToken(String method, PrivateKey signer, @Nullable Instant expires, @Nullable RootPins roots)
+            throws Exception {
         SignedJWT jwt = new SignedJWT(
                 new JWSHeader(JWSAlgorithm.ES256),
                 new JWTClaimsSet.Builder()
@@ -111,6 +122,7 @@ final class FakeController implements AutoCloseable {
                         .subject("client-id")
                         .jwtID("one-time-secret")
                         .claim("em", method)
+                        .claim(RootPins.CLAIM, roots == null ? null : roots.digests())
                         .expirationTime(expires == null ? null : Date.from(expires))
                         .build());
         jwt.sign(new ECDSASigner((ECPrivateKey) signer));
@@ -151,7 +163,12 @@ final class FakeController implements AutoCloseable {
                                 ? "{\"capabilities\":[\"OIDC_AUTH\"],\"apiVersions\":{\"edge-oidc\":{\"v1\":{\"path\":\"/oidc\"}}}}"
                                 : "{\"capabilities\":[]}");
             case "GET /.well-known/est/cacerts" ->
-                reply(exchange, 200, CertsOnlyPkcs7.encodeBase64(keys.authority.chain()));
+                reply(
+                        exchange,
+                        200,
+                        CertsOnlyPkcs7.encodeBase64(
+                                Stream.concat(keys.authority.chain().stream(), furtherAuthorities.stream())
+                                        .toList()));
             case "POST /enroll" -> enroll(exchange, body);
             case "POST /enroll/token" -> {
                 if (isEnrolled) {

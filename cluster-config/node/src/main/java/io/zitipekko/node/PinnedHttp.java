@@ -1,8 +1,10 @@
 package io.zitipekko.node;
 
+import io.zitipekko.sdk.enroll.PinnedRoots;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.PeerTrust;
 import java.io.IOException;
@@ -53,6 +55,26 @@ public final class PinnedHttp {
         }
     }
 
+    private PinnedHttp(String base, SSLContext tls, Optional<HttpProxy> proxy) {
+        this.base = base;
+        this.http = new HttpsCalls(tls, TIMEOUT, LARGEST_BODY, proxy);
+    }
+
+    /**
+     * Calls that accept every server under these root CAs, in place of one leaf. Empty if the host has no such certificate.
+     *
+     * @throws NodeException when the host cannot be reached
+     */
+    public static Optional<PinnedHttp> under(RootPins roots, String base, Optional<HttpProxy> proxy) {
+        try {
+            return PinnedRoots.trustAt(base, roots, proxy).map(tls -> new PinnedHttp(base, tls, proxy));
+        } catch (IOException e) {
+            throw unreachable(base, e);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
     /**
      * The certificate that the host presents. Sends no request.
      *
@@ -62,7 +84,7 @@ public final class PinnedHttp {
         try {
             http.handshakeAndWait(URI.create(base));
         } catch (IOException e) {
-            throw unreachable(e);
+            throw unreachable(base, e);
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
@@ -78,13 +100,13 @@ public final class PinnedHttp {
                     body.isEmpty() ? Map.of() : Map.of("Content-Type", contentType),
                     body.isEmpty() ? null : body);
         } catch (IOException e) {
-            throw unreachable(e);
+            throw unreachable(base, e);
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
     }
 
-    private NodeException unreachable(IOException e) {
+    private static NodeException unreachable(String base, IOException e) {
         return new NodeException("cannot reach " + base + ": " + Explanation.of(e), e);
     }
 

@@ -35,13 +35,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Enrolls identities with the tokens that controllers create (protocol/05 section 7). First checks that the
- * controller's own key has signed the token. Only then accepts the controller's CA bundle, and trusts only this bundle
+ * controller's own key has signed the token, or that its certificate is under a root CA that the token names. Only then accepts the controller's CA bundle, and trusts only this bundle
  * from there on. All methods except {@link #method} wait for the controller, so do not call them on an actor's
  * dispatcher.
  */
@@ -260,13 +261,33 @@ public final class Enrollment {
         return token;
     }
 
-    /** Verifies the token. Returns the CA bundle of the controller whose key has signed it. */
-    private static List<X509Certificate> verifiedBundle(EnrollmentToken token) {
+    /** A context that trusts only the controller that signed the token, or those under the root CAs that it names. */
+    private static SSLContext controllerTrust(EnrollmentToken token) {
+        Optional<SSLContext> underRoots;
+        try {
+            underRoots = PinnedRoots.trustAt(token.issuer().toString(), token.roots(), Optional.empty());
+        } catch (IOException e) {
+            throw new ZitiException(
+                    "the controller at " + token.issuer().getAuthority() + " cannot be reached: " + Explanation.of(e),
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ZitiException("interrupted while enrolling", e);
+        }
+        if (underRoots.isPresent()) {
+            token.requireUnexpired(Clock.systemUTC());
+            return underRoots.get();
+        }
         X509Certificate leaf = PinnedLeaf.presentedAt(token.issuer(), TIMEOUT);
         token.verify(leaf, Clock.systemUTC());
+        return PinnedLeaf.trusting(leaf);
+    }
+
+    /** Verifies the controller by the token, and returns its CA bundle. */
+    private static List<X509Certificate> verifiedBundle(EnrollmentToken token) {
         URI uri = URI.create(token.issuer() + "/.well-known/est/cacerts");
-        HttpAnswer response = send(
-                PinnedLeaf.trusting(leaf), "GET", uri, List.of(Map.entry("Accept", "application/pkcs7-mime")), null);
+        HttpAnswer response =
+                send(controllerTrust(token), "GET", uri, List.of(Map.entry("Accept", "application/pkcs7-mime")), null);
         if (response.status() != 200) {
             throw new ZitiException("the controller at " + uri.getAuthority() + " does not give its CA bundle: HTTP "
                     + response.status());

@@ -7,6 +7,8 @@ import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.transport.address.ControllerUrl;
+import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.text.PastedToken;
 import java.net.URI;
 import java.security.PublicKey;
@@ -27,8 +29,9 @@ import java.util.Set;
  * @param subject id of the identity
  * @param method {@code ott}, {@code updb}, …
  * @param secret the one-time secret {@code jti}; empty in tokens of method {@code ca} and {@code network}
+ * @param roots the root CAs of the network; none in tokens of OpenZiti and of standalone controllers
  */
-record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method, String secret) {
+record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method, String secret, RootPins roots) {
     private static final int MAX_LENGTH = 64 << 10;
     /** Methods whose tokens contain no secret and need no expiry. They only lead to a network. */
     private static final Set<String> STANDING = Set.of("ca", "network");
@@ -44,7 +47,7 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
             JWTClaimsSet claims = jwt.getJWTClaimsSet();
             String issuer = Objects.requireNonNullElse(claims.getIssuer(), "");
             URI uri = URI.create(issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer);
-            if (!"https".equals(uri.getScheme()) || uri.getHost() == null) {
+            if (!"https".equals(uri.getScheme()) || !ControllerUrl.hasHost(uri)) {
                 throw new ZitiException("enrollment token of issuer '" + issuer + "' (expected: https://host:port)");
             }
             return new EnrollmentToken(
@@ -52,7 +55,8 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
                     uri,
                     Objects.requireNonNullElse(claims.getSubject(), ""),
                     Objects.requireNonNullElse(claims.getStringClaim("em"), ""),
-                    Objects.requireNonNullElse(claims.getJWTID(), ""));
+                    Objects.requireNonNullElse(claims.getJWTID(), ""),
+                    RootPins.ofClaim(claims.getClaim(RootPins.CLAIM)));
         } catch (ParseException | IllegalArgumentException e) {
             throw new ZitiException("the enrollment token is not a signed JWT (three parts with dots between)", e);
         }
@@ -70,6 +74,19 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
                         "the enrollment token is not signed by the controller at " + issuer.getAuthority()
                                 + ": it is forged, or the controller has a new key since; ask for the token again");
             }
+        } catch (JOSEException e) {
+            throw new ZitiException(
+                    "the enrollment token's signature (" + jwt.getHeader().getAlgorithm()
+                            + ") cannot be checked with the "
+                            + leaf.getPublicKey().getAlgorithm() + " key of the controller at " + issuer.getAuthority(),
+                    e);
+        }
+        requireUnexpired(clock);
+    }
+
+    /** @throws ZitiException when the token has expired */
+    void requireUnexpired(Clock clock) {
+        try {
             Date expires = jwt.getJWTClaimsSet().getExpirationTime();
             if (expires == null && STANDING.contains(method)) {
                 return;
@@ -80,12 +97,8 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
                         + (expires == null ? " (it says no time)" : " at " + expires.toInstant())
                         + ": ask for a new one");
             }
-        } catch (JOSEException | ParseException e) {
-            throw new ZitiException(
-                    "the enrollment token's signature (" + jwt.getHeader().getAlgorithm()
-                            + ") cannot be checked with the "
-                            + leaf.getPublicKey().getAlgorithm() + " key of the controller at " + issuer.getAuthority(),
-                    e);
+        } catch (ParseException e) {
+            throw new IllegalStateException("the claims were read before", e);
         }
     }
 

@@ -20,6 +20,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.Csr;
@@ -79,7 +80,7 @@ public final class RouterEnrollment {
         if (!issuer.startsWith("https://") || claims.getSubject() == null || claims.getJWTID() == null) {
             throw new NodeException("this token lacks its issuer, subject or id: ask for a new one");
         }
-        PinnedHttp http = controller(jwt, issuer, file);
+        PinnedHttp http = controller(jwt, RootPins.ofClaim(claims.getClaim(RootPins.CLAIM)), issuer, file);
         HttpAnswer authorities = http.send("GET", "/edge/client/v1/.well-known/est/cacerts", "", "");
         if (authorities.status() != 200) {
             throw new NodeException(issuer + " does not tell its authorities (status " + authorities.status() + ")");
@@ -115,16 +116,16 @@ public final class RouterEnrollment {
     }
 
     /**
-     * The controller that signed the token. A router beside it may not reach the address for applications, but the one in
+     * A controller that the token proves. A router beside it may not reach the address for applications, but the one in
      * its own file.
      */
-    private static PinnedHttp controller(SignedJWT jwt, String issuer, RouterFile file) {
+    private static PinnedHttp controller(SignedJWT jwt, RootPins roots, String issuer, RouterFile file) {
         try {
-            return signer(jwt, new PinnedHttp(issuer, file.proxy()));
+            return verified(jwt, roots, issuer, file);
         } catch (NodeException atIssuer) {
             for (TransportAddress endpoint : file.endpoints()) {
                 try {
-                    return signer(jwt, new PinnedHttp("https://" + endpoint.hostAndPort(), file.proxy()));
+                    return verified(jwt, roots, "https://" + endpoint.hostAndPort(), file);
                 } catch (NodeException atEndpoint) {
                     atIssuer.addSuppressed(atEndpoint);
                 }
@@ -133,9 +134,12 @@ public final class RouterEnrollment {
         }
     }
 
-    private static PinnedHttp signer(SignedJWT jwt, PinnedHttp http) {
-        verify(jwt, http);
-        return http;
+    private static PinnedHttp verified(SignedJWT jwt, RootPins roots, String base, RouterFile file) {
+        return PinnedHttp.under(roots, base, file.proxy()).orElseGet(() -> {
+            PinnedHttp http = new PinnedHttp(base, file.proxy());
+            verify(jwt, http);
+            return http;
+        });
     }
 
     private static void verify(SignedJWT jwt, PinnedHttp http) {

@@ -4,9 +4,11 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.RemovedControllers;
+import io.zitipekko.transport.identity.Fingerprint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -38,5 +40,18 @@ final class ListedControllers {
                         && removed.meta().updatedAt().plus(JOINING).isBefore(now))
                 .flatMap(removed -> RemovedControllers.removal(removed.id(), view, now).stream());
         return Stream.of(gone, back, failed).flatMap(changes -> changes).toList();
+    }
+
+    /** The ids of the controllers whose client API is at {@code hostAndPort}, and that present another certificate there. */
+    static List<String> answeringAt(ModelView view, String hostAndPort, Fingerprint presented) {
+        String prefix = ("https://" + hostAndPort + "/").toLowerCase(Locale.ROOT);
+        return view.all(Controllers.TYPE).stream()
+                .filter(controller ->
+                        !controller.certificates().get(0).fingerprint().equals(presented))
+                .filter(controller -> controller.apiAddresses().getOrDefault("edge-client", List.of()).stream()
+                        .anyMatch(api -> api.url().toLowerCase(Locale.ROOT).startsWith(prefix)))
+                .map(controller -> controller.id().value())
+                .sorted()
+                .toList();
     }
 }

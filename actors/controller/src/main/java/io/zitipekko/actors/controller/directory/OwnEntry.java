@@ -95,6 +95,9 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
     private final ControllerCluster cluster;
     private final SigningKeys keys;
     private final InstantSource clock;
+    /** The other controllers at this one's API address, of which the log has warned. */
+    private List<String> sharingAddress = List.of();
+
     private boolean writing;
     private boolean again;
     /** Whether routers must hear of a new leader. */
@@ -192,6 +195,7 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
         if (!members.contains(cluster.self())) {
             return this;
         }
+        warnOfSharedAddress(view);
         if (cluster.leads()) {
             List<Change> corrections = ListedControllers.corrections(view, members, clock.instant());
             if (!corrections.isEmpty()) {
@@ -201,6 +205,26 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
         }
         // The leader may have deleted this entry just after this controller was added again.
         return view.get(Controllers.TYPE, new ControllerId(settings.nodeId())).isEmpty() ? compare() : this;
+    }
+
+    private void warnOfSharedAddress(ModelView view) {
+        String address = settings.edgeApi().hostAndPort();
+        List<String> others = ListedControllers.answeringAt(
+                        view, address, keys.served().kid())
+                .stream()
+                .filter(id -> !id.equals(settings.nodeId()))
+                .toList();
+        if (!others.isEmpty() && !others.equals(sharingAddress)) {
+            getContext()
+                    .getLog()
+                    .warn(
+                            "edge.api.address {} is also an address of {}. OpenZiti's clients cannot enroll when another"
+                                    + " controller answers than the one that signed their token; ours can. Give each controller"
+                                    + " its own edge.api.address",
+                            address,
+                            others);
+        }
+        sharingAddress = others;
     }
 
     private void write(Purpose purpose, List<Change> changes) {

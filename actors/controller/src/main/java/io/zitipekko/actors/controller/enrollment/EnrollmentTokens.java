@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.enrollment;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.token.SignedTokens;
+import io.zitipekko.transport.identity.RootPins;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
@@ -19,6 +20,7 @@ public final class EnrollmentTokens {
     private final SignedTokens tokens;
     private final String edgeApiAddress;
     private final Supplier<List<String>> controlAddresses;
+    private final Supplier<RootPins> roots;
     private final String networkTokenId = UUID.randomUUID().toString();
     /** Empty until somebody asks for it. */
     private volatile String networkToken = "";
@@ -30,6 +32,16 @@ public final class EnrollmentTokens {
      *     {@code tls:ctrl.example.com:6262}
      */
     public EnrollmentTokens(SignedTokens tokens, String edgeApiAddress, Supplier<List<String>> controlAddresses) {
+        this(tokens, edgeApiAddress, controlAddresses, () -> RootPins.of(List.of()));
+    }
+
+    /** @param roots supplies the root CAs by which clients verify the other controllers; none for a standalone one */
+    public EnrollmentTokens(
+            SignedTokens tokens,
+            String edgeApiAddress,
+            Supplier<List<String>> controlAddresses,
+            Supplier<RootPins> roots) {
+        this.roots = roots;
         this.tokens = tokens;
         this.edgeApiAddress = edgeApiAddress;
         this.controlAddresses = controlAddresses;
@@ -46,7 +58,7 @@ public final class EnrollmentTokens {
     }
 
     /**
-     * Signs the token of an enrollment. Its claims are exactly iss, sub, aud, exp, jti, em, ctrls.
+     * Signs the token of an enrollment. Its claims are iss, sub, aud, exp, jti, em, ctrls, and in a cluster z_roots.
      *
      * @param method {@code ott}, {@code updb}, {@code erott}
      * @param subject id of the identity or router
@@ -54,8 +66,7 @@ public final class EnrollmentTokens {
      * @param expiresAt end of the token, in whole seconds
      */
     public String issue(String method, String subject, String secret, Instant expiresAt) {
-        return tokens.sign(new JWTClaimsSet.Builder()
-                .issuer("https://" + edgeApiAddress)
+        return tokens.sign(claims().issuer("https://" + edgeApiAddress)
                 .subject(subject)
                 .claim("aud", List.of(""))
                 .expirationTime(Date.from(expiresAt))
@@ -93,8 +104,7 @@ public final class EnrollmentTokens {
      * @param id id of the authority
      */
     public String authority(String id) {
-        return tokens.sign(new JWTClaimsSet.Builder()
-                .issuer("https://" + edgeApiAddress + "/")
+        return tokens.sign(claims().issuer("https://" + edgeApiAddress + "/")
                 .subject(id)
                 .jwtID(id)
                 .claim("em", "ca")
@@ -109,8 +119,7 @@ public final class EnrollmentTokens {
         String token = networkToken;
         if (token.isEmpty() || !isAccepted(token)) {
             String issuer = "https://" + edgeApiAddress + "/";
-            token = tokens.sign(new JWTClaimsSet.Builder()
-                    .issuer(issuer)
+            token = tokens.sign(claims().issuer(issuer)
                     .subject(issuer)
                     .claim("aud", List.of("openziti-enroller"))
                     .jwtID(networkTokenId)
@@ -120,5 +129,10 @@ public final class EnrollmentTokens {
             networkToken = token;
         }
         return token;
+    }
+
+    private JWTClaimsSet.Builder claims() {
+        List<String> digests = roots.get().digests();
+        return new JWTClaimsSet.Builder().claim(RootPins.CLAIM, digests.isEmpty() ? null : digests);
     }
 }

@@ -60,6 +60,11 @@ public record NetworkAuthority(
                 .toList();
     }
 
+    /** The self-signed ones among the published authorities. */
+    public List<X509Certificate> publishedRoots() {
+        return published().stream().filter(NetworkAuthority::selfIssued).toList();
+    }
+
     /** The published authorities as PEM. */
     public String publishedPem() {
         return Pem.write(published());

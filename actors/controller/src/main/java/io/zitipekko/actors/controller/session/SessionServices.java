@@ -38,11 +38,14 @@ import io.zitipekko.actors.controller.session.token.TokenRevocations;
 import io.zitipekko.actors.controller.session.token.TokenSessions;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.token.ServiceSessionTokens;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.actors.token.oidc.OidcTokens;
 import io.zitipekko.actors.token.oidc.TotpTokens;
+import io.zitipekko.transport.identity.RootPins;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -144,7 +147,11 @@ public record SessionServices(
         EnrollmentTokens enrollmentTokens = new EnrollmentTokens(
                 new SignedTokens(settings.servedKey(), settings.trustedKeys(), clock),
                 settings.edgeApiAddress(),
-                settings.enrollment().controlAddresses());
+                settings.enrollment().controlAddresses(),
+                () -> RootPins.of(
+                        model.view().count(Controllers.TYPE) == 0
+                                ? List.of()
+                                : settings.authority().publishedRoots()));
         ExternalTokens externalTokens = SignerTokens.fetching(
                 model,
                 settings.trustedKeys(),

@@ -28,6 +28,7 @@ import io.zitipekko.actors.token.SigningKey;
 import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.message.VersionInfo;
+import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.pki.AlternativeNames;
@@ -298,5 +299,21 @@ class ControllerDirectoryIT {
         assertThat(two.tokens().verify(token).getStringListClaim("ctrls"))
                 .containsExactly("tls:ctrl2:1280", "tls:ctrl1:1280");
         assertThat(tokens.controlAddress()).isEqualTo("tls:ctrl2:1280");
+    }
+
+    @Test
+    void findsControllersThatShareAnApiAddress() {
+        Node one = new Node("ctrl1");
+        one.start(new FixedMembers("ctrl1", "ctrl1", List.of("ctrl1", "ctrl2")));
+        awaitEntry("ctrl1");
+        Fingerprint other = new Node("ctrl2").served.kid();
+
+        assertThat(ListedControllers.answeringAt(model.view(), "CTRL1:1280", other))
+                .containsExactly("ctrl1");
+        assertThat(ListedControllers.answeringAt(model.view(), "ctrl1:128", other))
+                .isEmpty();
+        assertThat(ListedControllers.answeringAt(model.view(), "ctrl1:1280", one.served.kid()))
+                .as("with the same certificate")
+                .isEmpty();
     }
 }

@@ -1,0 +1,76 @@
+package io.zitipekko.sdk.enroll;
+
+import io.zitipekko.sdk.Internal;
+import io.zitipekko.sdk.http.HttpAnswer;
+import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.identity.RootPins;
+import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.pki.CertsOnlyPkcs7;
+import io.zitipekko.transport.tls.PeerTrust;
+import io.zitipekko.transport.tls.SslContexts;
+import java.io.IOException;
+import java.net.URI;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies a controller by the root CAs that an enrollment token names. Behind a load balancer each connection may reach
+ * another controller, and only one of them has signed the token.
+ */
+@Internal
+public final class PinnedRoots {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final int LARGEST_BUNDLE = 4 << 20;
+
+    private PinnedRoots() {}
+
+    /**
+     * A context that trusts only servers under the token's roots. Blocks.
+     *
+     * @param controller {@code https://host:port}
+     * @return empty if the token names no roots, or the server has no certificate under them. The caller then has to verify
+     *     the token's signature with the server's certificate
+     * @throws IOException if the server cannot be reached
+     */
+    public static Optional<SSLContext> trustAt(String controller, RootPins pins, Optional<HttpProxy> proxy)
+            throws IOException, InterruptedException {
+        if (pins.digests().isEmpty()) {
+            return Optional.empty();
+        }
+        URI uri = URI.create(controller + "/.well-known/est/cacerts");
+        // The request has no secret, and only certificates with a pinned digest are taken from the answer.
+        HttpAnswer unverified = new HttpsCalls(PinnedLeaf.context(new AnyServer()), TIMEOUT, LARGEST_BUNDLE, proxy)
+                .sendAndWait("GET", uri, Map.of(), null);
+        List<X509Certificate> roots;
+        try {
+            roots = pins.among(CertsOnlyPkcs7.decodeBase64(unverified.body()));
+        } catch (IllegalArgumentException noBundle) {
+            return Optional.empty();
+        }
+        if (roots.isEmpty()) {
+            return Optional.empty();
+        }
+        SSLContext tls = SslContexts.anonymousClient(TrustAnchors.of(roots));
+        try {
+            new HttpsCalls(tls, TIMEOUT, 0, proxy).handshakeAndWait(uri);
+            return Optional.of(tls);
+        } catch (IOException e) {
+            if (e.getCause() instanceof SSLException) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static final class AnyServer extends PeerTrust {
+        @Override
+        protected void checkServer(X509Certificate[] chain, @Nullable String host) {}
+    }
+}
