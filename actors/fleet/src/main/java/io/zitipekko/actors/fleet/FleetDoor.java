@@ -1,5 +1,6 @@
 package io.zitipekko.actors.fleet;
 
+import org.apache.pekko.actor.typed.internal.receptionist.DefaultServiceKey;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 import org.apache.pekko.stream.SinkRef;
@@ -8,7 +9,9 @@ import org.apache.pekko.util.ByteString;
 
 /** The messages at a controller's door. Routers find the doors of all controllers by {@link #KEY}. */
 public final class FleetDoor {
-    public static final ServiceKey<Command> KEY = ServiceKey.create(Command.class, "ziti-fleet-door");
+    /** Members compare both texts. {@code ServiceKey.create} would take the second one from the name of the class. */
+    public static final ServiceKey<Command> KEY =
+            new DefaultServiceKey<>("ziti-fleet-door", "io.zitipekko.actors.fleet.FleetDoor$Command");
 
     private FleetDoor() {}
 

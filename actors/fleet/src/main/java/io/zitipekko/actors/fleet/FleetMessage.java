@@ -1,4 +1,4 @@
 package io.zitipekko.actors.fleet;
 
-/** A message between members of the fleet's cluster. Jackson writes it as CBOR. */
+/** A message between members of the fleet's cluster. It needs a name in {@link FleetSerializer}. */
 public interface FleetMessage {}

@@ -1,5 +1,17 @@
 package io.zitipekko.actors.fleet;
 
+import org.apache.pekko.util.ByteString;
+import org.apache.pekko.stream.javadsl.StreamRefs;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.serialization.Serializers;
+import org.apache.pekko.serialization.Serializer;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.apache.pekko.serialization.Serialization;
+import java.util.Map;
+import java.io.NotSerializableException;
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -60,6 +72,55 @@ class FleetSystemTest {
             assertThat(system.getWhenTerminated()).isNotDone();
         } finally {
             release.complete(null);
+        }
+    }
+
+    @Test
+    void aFatalErrorEndsTheSystemAndNotTheJvm() {
+        ActorSystem<Void> system = start(Behaviors.empty(), "127.0.0.1");
+        CompletionStage<Done> ended = FleetSystem.whenEnded(system);
+
+        system.executionContext().execute(() -> {
+            throw new StackOverflowError("thrown by a test");
+        });
+
+        assertThat(ended).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void messagesKeepTheWireFormOfTheFirstRelease() throws Exception {
+        ActorSystem<Void> system = start(Behaviors.empty(), "127.0.0.1");
+        try {
+            Serialization serialization = SerializationExtension.get(system);
+            Map<Object, String> forms = Map.of(
+                    new FleetDoor.Knock(system.ignoreRef()),
+                    "Knock [replyTo]",
+                    new FleetDoor.Answer("ctrl1", true, ""),
+                    "Answer [controller, open, refusal]",
+                    new FleetDoor.Enter(
+                            "r1:6263",
+                            Source.<ByteString>maybe().runWith(StreamRefs.sourceRef(), system),
+                            StreamRefs.<ByteString>sinkRef().to(Sink.ignore()).run(system)),
+                    "Enter [from, sent, received]");
+            for (Map.Entry<Object, String> form : forms.entrySet()) {
+                Serializer serializer = serialization.findSerializerFor(form.getKey());
+                String name = Serializers.manifestFor(serializer, form.getKey());
+                byte[] bytes = serialization.serialize(form.getKey()).get();
+
+                assertThat(serializer.identifier()).isEqualTo(33);
+                assertThat(name + " " + new CBORMapper().readValue(bytes, Map.class).keySet())
+                        .isEqualTo("io.zitipekko.actors.fleet.FleetDoor$" + form.getValue());
+                assertThat(serialization.deserialize(bytes, 33, name).get()).hasSameClassAs(form.getKey());
+            }
+            assertThat(Serializers.manifestFor(serialization.findSerializerFor(FleetDoor.KEY), FleetDoor.KEY))
+                    .isEqualTo("io.zitipekko.actors.fleet.FleetDoor$Command");
+            assertThat(FleetDoor.KEY.id()).isEqualTo("ziti-fleet-door");
+            assertThatThrownBy(() -> serialization
+                            .deserialize(new byte[] {0x60}, 33, "java.lang.String")
+                            .get())
+                    .isInstanceOf(NotSerializableException.class);
+        } finally {
+            FleetSystem.end(system).toCompletableFuture().join();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fleet;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 
 /**
@@ -8,4 +9,5 @@ import io.zitipekko.actors.controller.cluster.ControllerMessage;
  * @param address {@code host:port} of its fleet port
  * @param memberSince milliseconds since 1970 at which it became a member; 0 while it is none
  */
+@WireName("FleetNews")
 public record FleetNews(String address, long memberSince) implements ControllerMessage {}

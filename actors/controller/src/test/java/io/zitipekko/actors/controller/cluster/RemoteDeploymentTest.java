@@ -1,5 +1,11 @@
 package io.zitipekko.actors.controller.cluster;
 
+import org.apache.pekko.serialization.SerializationExtension;
+import org.apache.pekko.serialization.Serialization;
+import java.util.zip.GZIPOutputStream;
+import java.io.IOException;
+import java.io.ByteArrayOutputStream;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -65,6 +71,34 @@ class RemoteDeploymentTest {
         } finally {
             TestKit.shutdownActorSystem(member);
             TestKit.shutdownActorSystem(host);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ziti-controller", "ziti-fleet"})
+    void aSmallMessageCannotExpandWithoutLimit(String settings) throws IOException {
+        ByteArrayOutputStream small = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(small)) {
+            out.write(new byte[9 << 20]);
+        }
+        // Jackson's serializer checks the class before it decompresses.
+        Config allowed = ConfigFactory.parseString("pekko.serialization.jackson.jackson-json.allowed-class-prefix = [java.lang.String]");
+        ActorSystem host = ActorSystem.create("host", allowed.withFallback(config(settings)));
+        try {
+            Serialization serialization = SerializationExtension.get(host);
+            Config ids = host.settings().config().getConfig("pekko.actor.serialization-identifiers");
+            int cluster = ids.getInt("\"org.apache.pekko.cluster.protobuf.ClusterMessageSerializer\"");
+            byte[] bytes = small.toByteArray();
+
+            // W is the manifest of a cluster's welcome.
+            assertThatThrownBy(() -> serialization.deserialize(bytes, cluster, "W").get())
+                    .hasMessageContaining("max-decompressed-size");
+            assertThatThrownBy(() -> serialization
+                            .deserialize(bytes, ids.getInt("jackson-json"), "java.lang.String")
+                            .get())
+                    .hasMessageContaining("max-decompressed-size");
+        } finally {
+            host.terminate();
         }
     }
 }

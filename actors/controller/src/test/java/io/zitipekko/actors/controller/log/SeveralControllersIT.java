@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.log;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import static io.zitipekko.actors.model.Samples.identity;
 import static io.zitipekko.actors.model.Samples.proposal;
 import static io.zitipekko.actors.model.Samples.put;
@@ -54,6 +55,7 @@ class SeveralControllersIT {
         controllers.close();
     }
 
+    @WireName("SeveralControllersIT$Note")
     private record Note(int number, Instant at, Optional<String> text) implements ControllerMessage {}
 
     private void write(String node, String name) {

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.fabric.FabricState;
@@ -24,9 +25,11 @@ public final class CircuitRelay {
     }
 
     /** A router's report about a circuit. */
+    @WireName("CircuitRelay$Report")
     public record Report(String circuit, String router, Kind kind, long idleNanos) implements ControllerMessage {}
 
     /** An operator's command to end a circuit. */
+    @WireName("CircuitRelay$End")
     public record End(String circuit, boolean immediate) implements ControllerMessage {}
 
     private final FabricState state;

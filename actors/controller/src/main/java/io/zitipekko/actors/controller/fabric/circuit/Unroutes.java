@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Unroutes {
     /** An Unroute for a router that is connected to the receiver, but not to the sender. */
+    @WireName("Unroutes$PassOn")
     public record PassOn(String router, String circuit, boolean now) implements ControllerMessage {}
 
     /** A broken connection is noticed within half of this time. */

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.control;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.fabric.FabricState;
@@ -31,6 +32,7 @@ public final class RouterRelay {
     private static final long WAY_MILLIS = 1_000;
 
     /** A request for a router of the receiver. */
+    @WireName("RouterRelay$Question")
     public record Question(long number, String router, int contentType, byte[] headers, byte[] body, long withinMillis)
             implements ControllerMessage {
         @Override
@@ -40,6 +42,7 @@ public final class RouterRelay {
     }
 
     /** @param failure the reason why there is no answer; otherwise null */
+    @WireName("RouterRelay$Answer")
     public record Answer(long number, int contentType, byte[] headers, byte[] body, @Nullable String failure)
             implements ControllerMessage {
         @Override

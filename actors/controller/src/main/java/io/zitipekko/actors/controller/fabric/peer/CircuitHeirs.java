@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.List;
  * @param owner the controller that is gone
  * @param heirs each adopts an equal part of the circuits
  */
+@WireName("CircuitHeirs")
 public record CircuitHeirs(String owner, List<String> heirs) implements ControllerMessage {
     /** The controller that adopts this circuit. One router can begin most circuits, so the choice is by circuit. */
     String heirOf(CircuitId circuit) {

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.fabric.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitNews;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param closed closed circuits
  * @param links operators' latest settings of links
  */
+@WireName("FabricNews")
 public record FabricNews(
         long start,
         long number,

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 
 /**
@@ -7,4 +8,5 @@ import io.zitipekko.actors.controller.cluster.ControllerMessage;
  *
  * @param parts their number so far
  */
+@WireName("NewsReceived")
 public record NewsReceived(int parts) implements ControllerMessage {}

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 
 /**
@@ -7,4 +8,5 @@ import io.zitipekko.actors.controller.cluster.ControllerMessage;
  *
  * @param after number of the last news that arrived from it; 0 for none
  */
+@WireName("NewsWanted")
 public record NewsWanted(long after) implements ControllerMessage {}

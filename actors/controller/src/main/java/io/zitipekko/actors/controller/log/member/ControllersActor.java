@@ -75,7 +75,7 @@ public final class ControllersActor extends AbstractBehavior<ControllersActor.Co
      * A message of a controller's part to the same part of another one.
      *
      * @param number position in the stream, from 1
-     * @param type name of the message's class without its package
+     * @param type wire name of the message
      * @param body the message as CBOR
      */
     public record Told(String from, long stream, long number, String type, byte[] body)

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.log.member;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import java.io.IOException;
 import java.util.Map;
@@ -9,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The receivers of messages by the name of their type. The name is that of the class without its package. Only
+ * The receivers of messages by the {@link WireName} of their type. Only
  * registered classes are read, so another controller cannot choose the class that this one loads.
  */
 final class Receivers {
@@ -23,9 +24,12 @@ final class Receivers {
         }
     }
 
-    static String name(Class<?> type) {
-        String name = type.getName();
-        return name.substring(name.lastIndexOf('.') + 1);
+    static String name(Class<? extends ControllerMessage> type) {
+        WireName name = type.getAnnotation(WireName.class);
+        if (name == null) {
+            throw new IllegalArgumentException(type.getName() + " needs a @WireName");
+        }
+        return name.value();
     }
 
     <M extends ControllerMessage> void add(Class<M> type, BiConsumer<String, M> action) {

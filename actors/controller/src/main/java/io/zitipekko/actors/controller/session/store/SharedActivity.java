@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.session.store;
 
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.model.Model;
@@ -41,6 +42,7 @@ public final class SharedActivity extends AbstractBehavior<SharedActivity.Comman
      *
      * @param unusedMillis session id to the time since its last use
      */
+    @WireName("SharedActivity$Used")
     record Used(Map<String, Long> unusedMillis) implements ControllerMessage {}
 
     private final ControllerCluster cluster;
