@@ -64,7 +64,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Nullable
     Long bytes;
 
-    @Option(names = "--warmup", description = "Seconds of warm-up before the first figure of a bench (default: 10).")
+    @Option(names = "--warmup", description = "Warm up until nothing has become faster for so many seconds (default: 10).")
     @Nullable
     Double warmup;
 

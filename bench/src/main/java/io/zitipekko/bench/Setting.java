@@ -1,5 +1,8 @@
 package io.zitipekko.bench;
 
+import java.util.function.DoubleSupplier;
+import io.zitipekko.bench.report.Warmup;
+import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.floor.Floors;
 import io.zitipekko.bench.process.BenchNetwork;
 import io.zitipekko.bench.process.Launcher;
@@ -28,6 +31,7 @@ public final class Setting implements AutoCloseable {
     private @Nullable Floors floors;
     private @Nullable BenchNetwork network;
     private @Nullable String networkFailure;
+    private int networks;
 
     public Setting(
             Sizes sizes,
@@ -100,7 +104,9 @@ public final class Setting implements AutoCloseable {
         if (network == null) {
             progress.say("network: controller, router-a, router-b, host, client");
             try {
-                network = BenchNetwork.start(launcher, folder.resolve("network"), portBase);
+                networks++;
+                network = BenchNetwork.start(
+                        launcher, folder.resolve(networks == 1 ? "network" : "network-" + networks), portBase);
             } catch (RuntimeException e) {
                 networkFailure = e.getMessage();
                 throw e;
@@ -111,6 +117,31 @@ public final class Setting implements AutoCloseable {
             progress.say("network: up;%s", pids);
         }
         return network;
+    }
+
+    /** Replaces the shared network, for figures that depend on what earlier benches have left in its processes. */
+    public BenchNetwork freshNetwork() {
+        close();
+        network = null;
+        return network();
+    }
+
+    /**
+     * Warms up for a figure whose code may not have run yet. Reports its first samples as {@code NAME.cold}, and the time
+     * until it was steady as {@code NAME.warmup}.
+     *
+     * @param sample does the work once, and returns what the figure measures
+     */
+    public void warmUp(String name, String unit, DoubleSupplier sample) {
+        progress.say("%s: warm-up", name);
+        Warmup warmup = Warmup.untilSteady(sizes.warmup(), unit, sample);
+        report.add(Figure.of(name + ".cold", unit, warmup.cold()));
+        report.add(Figure.of(name + ".warmup", "s", warmup.seconds()));
+    }
+
+    /** Warms up for a figure whose code has mostly run for an earlier one. */
+    public void warmUpAgain(String unit, DoubleSupplier sample) {
+        Warmup.untilSteady(sizes.laterWarmup(), unit, sample);
     }
 
     /** The kinds of revocation to measure; empty for all. */

@@ -6,7 +6,7 @@ import java.time.Duration;
  * Durations and amounts of a run.
  *
  * @param rounds counted rounds of each figure
- * @param warmup warm-up before the first figure of each bench; later figures use a fifth of it
+ * @param warmup a warm-up ends when nothing has become faster for this long; later figures of a bench use a fifth of it
  * @param round length of a round that counts operations
  * @param bytes bytes moved in a round by all circuits together
  * @param services number of services in the model, for lists

@@ -108,15 +108,13 @@ public final class ClusterBench implements Bench {
             if (chosen(setting, WRITE)) {
                 int leader = network.leader();
                 List<RunningProcess> controllers = network.controllers();
-                Duration warmup = setting.sizes().warmup();
-                write(setting, rounds, "cluster.write.leader", connect(network, leader), controllers, warmup);
+                write(setting, rounds, "cluster.write.leader", connect(network, leader), controllers);
                 write(
                         setting,
                         rounds,
                         "cluster.write.follower",
                         connect(network, (leader + 1) % 3),
-                        controllers,
-                        setting.sizes().laterWarmup());
+                        controllers);
             }
             if (chosen(setting, KILLED) || chosen(setting, ADOPTED)) {
                 network.addRouters();
@@ -141,8 +139,7 @@ public final class ClusterBench implements Bench {
                     rounds,
                     "cluster.write.alone",
                     alone::admin,
-                    controller,
-                    setting.sizes().warmup());
+                    controller);
         }
     }
 
@@ -151,11 +148,10 @@ public final class ClusterBench implements Bench {
             Rounds rounds,
             String name,
             Supplier<ApiConnection> connect,
-            List<RunningProcess> controllers,
-            Duration warmup) {
+            List<RunningProcess> controllers) {
         setting.progress().say("%s", name);
         try (Load load = new Load(WRITERS, connect)) {
-            load.during(warmup, this::create);
+            setting.warmUp(name, "/s", () -> load.during(setting.sizes().round(), this::create).rate());
             for (int i = 0; i < setting.sizes().rounds(); i++) {
                 CpuMeter cpu = CpuMeter.start(controllers);
                 Load.Result result = load.during(setting.sizes().round(), this::create);

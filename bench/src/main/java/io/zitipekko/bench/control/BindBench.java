@@ -36,12 +36,11 @@ public final class BindBench implements Bench {
         ControlPlane control = new ControlPlane(setting);
         BenchNetwork network = setting.network();
         int each = Math.min(MOST, setting.sizes().writes());
-        setting.progress().say("bind: warm-up");
-        long until = System.nanoTime() + setting.sizes().warmup().toNanos();
-        do {
-            network.host(create(control, each));
+        setting.warmUp("bind.rate", "/s", () -> {
+            JsonNode bound = network.host(create(control, each));
             network.unhost();
-        } while (System.nanoTime() < until);
+            return each / bound.path("seconds").asDouble();
+        });
         Rounds rounds = new Rounds();
         for (int i = 0; i < setting.sizes().rounds(); i++) {
             setting.progress().say("bind: round %d", i + 1);

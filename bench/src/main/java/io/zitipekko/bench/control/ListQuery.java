@@ -40,10 +40,7 @@ record ListQuery(String figure, String path, int expected) {
 
     /** Adds the figures of this list to the report. The CPU time is the controller's. */
     void measure(Setting setting, ApiConnection connection) {
-        long until = System.nanoTime() + setting.sizes().laterWarmup().toNanos();
-        do {
-            request(connection);
-        } while (System.nanoTime() < until);
+        setting.warmUpAgain("ms", () -> request(connection));
         Rounds rounds = new Rounds();
         int requests =
                 (int) Math.max(5, Math.min(REQUESTS, setting.sizes().round().toMillis() / 20));

@@ -1,5 +1,6 @@
 package io.zitipekko.bench.control;
 
+import java.util.function.DoubleSupplier;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.bench.Bench;
@@ -15,11 +16,15 @@ import java.util.List;
 
 /**
  * The memory of idle objects. Compares the live heap after a full collection with and without them, and divides by
- * their number. Also measures the resident set. A JVM returns this memory late and grows it in large steps, so the
- * value needs many objects to be meaningful.
+ * their number. Whatever else a process frees meanwhile would count against them, so the network is a fresh one.
  */
 public final class MemoryBench implements Bench {
     private static final double KIB = 1024;
+    private static final double NOISE_KIB = 16;
+    // Fewer objects would be lost in the ups and downs of a heap, also in a quick run.
+    private static final int FEWEST_CIRCUITS = 300;
+    private static final int FEWEST_CONNECTIONS = 20;
+    private static final int FEWEST_IDENTITIES = 1_000;
 
     @Override
     public String name() {
@@ -42,16 +47,24 @@ public final class MemoryBench implements Bench {
                 "memory.router");
     }
 
-    /** The memory of a process at one moment. */
-    private record Held(double heap, double resident) {
-        static Held by(RunningProcess process) {
-            return new Held(HeapMeter.liveBytes(process) / KIB, process.residentKib());
-        }
+    /** The live heap in KiB, once the process has stopped freeing what earlier work has left. */
+    private static double settled(RunningProcess process) {
+        return settled(() -> HeapMeter.liveBytes(process) / KIB);
+    }
+
+    static double settled(DoubleSupplier heap) {
+        double before;
+        double now = heap.getAsDouble();
+        do {
+            before = now;
+            now = heap.getAsDouble();
+        } while (now < before - NOISE_KIB);
+        return now;
     }
 
     @Override
     public void run(Setting setting) throws Exception {
-        BenchNetwork network = setting.network();
+        BenchNetwork network = setting.freshNetwork();
         circuits(setting, network);
         connections(setting, network);
         identities(setting, network);
@@ -70,13 +83,13 @@ public final class MemoryBench implements Bench {
     }
 
     private static void circuits(Setting setting, BenchNetwork network) {
-        int circuits = setting.sizes().circuits();
+        int circuits = Math.max(FEWEST_CIRCUITS, setting.sizes().circuits());
         setting.progress().say("memory: %d idle circuits", circuits);
         // The first circuits load classes and fill pools.
         hold(network, 16);
         release(network);
-        Held dialed = Held.by(network.router(0));
-        Held hosted = Held.by(network.router(1));
+        double dialed = settled(network.router(0));
+        double hosted = settled(network.router(1));
         hold(network, circuits);
         report(setting, "memory.circuit", network.router(0), dialed, circuits);
         report(setting, "memory.circuit.hosted", network.router(1), hosted, circuits);
@@ -99,11 +112,12 @@ public final class MemoryBench implements Bench {
 
     /** Each connection has its own SDK context: a session, a TLS connection and a circuit. */
     private static void connections(Setting setting, BenchNetwork network) {
-        int connections = Math.max(4, setting.sizes().circuits() / 5);
+        int connections = Math.max(FEWEST_CONNECTIONS, setting.sizes().circuits() / 5);
         setting.progress().say("memory: %d SDK connections", connections);
         join(network, 4);
         network.client().call("leave", Agent.arguments());
-        Held before = Held.by(network.router(0));
+        network.awaitNoCircuits();
+        double before = settled(network.router(0));
         join(network, connections);
         report(setting, "memory.connection", network.router(0), before, connections);
         network.client().call("leave", Agent.arguments());
@@ -121,21 +135,20 @@ public final class MemoryBench implements Bench {
     }
 
     private static void identities(Setting setting, BenchNetwork network) throws Exception {
-        int identities = setting.sizes().writes() * 2;
+        int identities = Math.max(FEWEST_IDENTITIES, setting.sizes().writes() * 2);
         setting.progress().say("memory: %d identities", identities);
         ControlPlane control = new ControlPlane(setting);
         List<String> names = new ArrayList<>();
         for (int i = 0; i < identities; i++) {
             names.add("memory-" + System.nanoTime() + "-" + i);
         }
-        Held before = Held.by(network.controller());
+        double before = settled(network.controller());
         control.create("identities", identities, i -> ControlPlane.identity(names.get(i)));
         report(setting, "memory.identity", network.controller(), before, identities);
     }
 
-    private static void report(Setting setting, String name, RunningProcess process, Held before, int count) {
-        Held after = Held.by(process);
-        setting.report().add(Figure.of(name, "KiB", (after.heap() - before.heap()) / count));
-        setting.report().add(Figure.of(name + ".rss", "KiB", (after.resident() - before.resident()) / count));
+    private static void report(Setting setting, String name, RunningProcess process, double before, int count) {
+        double each = (settled(process) - before) / count;
+        setting.report().add(Figure.of(name, "KiB", each).above(0, "each object takes memory"));
     }
 }

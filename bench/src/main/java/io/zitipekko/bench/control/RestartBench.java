@@ -1,5 +1,6 @@
 package io.zitipekko.bench.control;
 
+import io.zitipekko.bench.report.Figure;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.bench.Bench;
 import io.zitipekko.bench.BenchException;
@@ -22,6 +23,7 @@ public final class RestartBench implements Bench {
     private static final long POLL_NANOS = 10_000_000;
     private static final long PATIENCE_NANOS = 120_000_000_000L;
     private static final int MANY = 10;
+    private static final double FASTEST_START_SECONDS = 0.2;
 
     @Override
     public String name() {
@@ -40,7 +42,8 @@ public final class RestartBench implements Bench {
 
     @Override
     public void run(Setting setting) throws Exception {
-        BenchNetwork network = setting.network();
+        // Earlier benches enlarge the model.
+        BenchNetwork network = setting.freshNetwork();
         ControlPlane control = new ControlPlane(setting);
         control.fill("services", setting.sizes().services(), ControlPlane::service);
         Rounds rounds = new Rounds();
@@ -69,7 +72,10 @@ public final class RestartBench implements Bench {
         } finally {
             network.shrink();
         }
-        rounds.figures().forEach(setting.report()::add);
+        for (Figure figure : rounds.figures()) {
+            setting.report()
+                    .add(figure.unit().equals("s") ? figure.above(FASTEST_START_SECONDS, "a JVM has to start") : figure);
+        }
     }
 
     /** Restarts only additional routers. Those that other benches use keep running. */

@@ -18,7 +18,7 @@ final class RouterModels {
         long until = System.nanoTime() + PATIENCE_NANOS;
         try (ApiConnection admin = control.admin()) {
             while (true) {
-                int there = upToDate(admin);
+                int there = upToDate(admin.answer("POST", ApiConnection.FABRIC + "inspections", QUESTION));
                 if (there >= routers) {
                     return System.nanoTime();
                 }
@@ -30,18 +30,21 @@ final class RouterModels {
         }
     }
 
-    private static int upToDate(ApiConnection admin) {
-        JsonNode answer = admin.answer("POST", ApiConnection.FABRIC + "inspections", QUESTION);
-        long controllers = 0;
+    /** The controller answers both questions, so its answer to the second one is no router's. */
+    static int upToDate(JsonNode answer) {
+        String controller = "";
+        long latest = Long.MAX_VALUE;
         for (JsonNode value : answer.path("values")) {
             if (value.path("name").asText().equals("data-model-index")) {
-                controllers = value.path("value").path("index").asLong();
+                controller = value.path("appId").asText();
+                latest = value.path("value").path("index").asLong();
             }
         }
         int there = 0;
         for (JsonNode value : answer.path("values")) {
             if (value.path("name").asText().equals("router-data-model-index")
-                    && value.path("value").path("index").asLong() >= controllers) {
+                    && !value.path("appId").asText().equals(controller)
+                    && value.path("value").path("index").asLong() >= latest) {
                 there++;
             }
         }

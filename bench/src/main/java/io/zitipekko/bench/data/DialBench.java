@@ -44,22 +44,18 @@ public final class DialBench implements Bench {
     @Override
     public void run(Setting setting) throws Exception {
         Floors floors = setting.floors();
-        setting.progress().say("dial: warm-up");
-        dial(setting, 8, setting.sizes().warmup());
+        setting.warmUp("dial.8.rate", "/s", () -> rate(dial(setting, 8)));
         for (int dialers : DIALERS) {
             setting.progress().say("dial.%d", dialers);
-            dial(setting, dialers, setting.sizes().laterWarmup());
+            setting.warmUpAgain("/s", () -> rate(dial(setting, dialers)));
             Rounds rounds = new Rounds();
             String name = "dial." + dialers;
             for (int i = 0; i < setting.sizes().rounds(); i++) {
                 CpuMeter cpu = CpuMeter.start(setting.network().processes());
-                JsonNode dialed = dial(setting, dialers, setting.sizes().round());
+                JsonNode dialed = dial(setting, dialers);
                 double[] millis = Agent.millis(dialed);
                 rounds.addCpu(name + ".cpu", "ms", cpu.spentMillis(), millis.length);
-                rounds.add(
-                        name + ".rate",
-                        "/s",
-                        millis.length / dialed.path("seconds").asDouble());
+                rounds.add(name + ".rate", "/s", rate(dialed));
                 rounds.add(name + ".p50", "ms", Figure.quantile(millis, 0.5));
                 rounds.add(name + ".p99", "ms", Figure.quantile(millis, 0.99));
             }
@@ -71,7 +67,11 @@ public final class DialBench implements Bench {
         setting.network().awaitNoCircuits();
     }
 
-    private static JsonNode dial(Setting setting, int dialers, Duration time) {
+    private static double rate(JsonNode dialed) {
+        return Agent.millis(dialed).length / dialed.path("seconds").asDouble();
+    }
+
+    private static JsonNode dial(Setting setting, int dialers) {
         return setting.network()
                 .client()
                 .call(
@@ -79,6 +79,6 @@ public final class DialBench implements Bench {
                         Agent.arguments()
                                 .put("service", BenchNetwork.ENCRYPTED)
                                 .put("dialers", dialers)
-                                .put("millis", time.toMillis()));
+                                .put("millis", setting.sizes().round().toMillis()));
     }
 }

@@ -42,11 +42,7 @@ public final class RoundTripBench implements Bench {
     public void run(Setting setting) throws Exception {
         Floors floors = setting.floors();
         int trips = (int) Math.max(1_000, setting.sizes().round().toMillis() * TRIPS_PER_SECOND * 2 / 1_000);
-        long until = System.nanoTime() + setting.sizes().warmup().toNanos();
-        setting.progress().say("rtt: warm-up");
-        do {
-            ping(setting, SIZES[0], 1_000);
-        } while (System.nanoTime() < until);
+        setting.warmUp("rtt." + SIZES[0] + ".p50", "ms", () -> Figure.quantile(ping(setting, SIZES[0], 1_000), 0.5));
         for (int size : SIZES) {
             setting.progress().say("rtt.%d", size);
             Rounds rounds = new Rounds();

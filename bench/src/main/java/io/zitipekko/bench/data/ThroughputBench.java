@@ -61,21 +61,26 @@ public final class ThroughputBench implements Bench {
         boolean first = true;
         for (Case c : cases()) {
             setting.progress().say("%s", c.figure());
-            long warmup = (first ? setting.sizes().warmup() : setting.sizes().laterWarmup()).toNanos();
+            if (first) {
+                setting.warmUp(c.figure(), "MB/s", () -> rate(setting, c));
+            } else {
+                setting.warmUpAgain("MB/s", () -> rate(setting, c));
+            }
             first = false;
-            measure(setting, c, warmup, floors);
+            measure(setting, c, floors);
         }
     }
 
-    private static void measure(Setting setting, Case c, long warmup, Floors floors) {
+    private static double rate(Setting setting, Case c) {
+        open(setting, c);
+        JsonNode moved = setting.network().client().call("move", Agent.arguments());
+        return setting.sizes().bytes() / 1e6 / moved.path("seconds").asDouble();
+    }
+
+    private static void measure(Setting setting, Case c, Floors floors) {
         BenchNetwork network = setting.network();
         String name = c.figure();
         Rounds rounds = new Rounds();
-        long until = System.nanoTime() + warmup;
-        do {
-            open(setting, c);
-            network.client().call("move", Agent.arguments());
-        } while (System.nanoTime() < until);
         long each = setting.sizes().bytes() / c.circuits();
         double megabytes = each * c.circuits() / 1e6;
         for (int i = 0; i < setting.sizes().rounds(); i++) {

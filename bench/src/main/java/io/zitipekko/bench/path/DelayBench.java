@@ -84,12 +84,10 @@ public final class DelayBench implements Bench {
 
     private static void warmUp(Setting setting, BenchNetwork network, Agent client, ObjectNode tcp) {
         long bytes = setting.sizes().bytes() / 4;
-        long until = System.nanoTime() + setting.sizes().warmup().toNanos();
-        do {
+        setting.warmUp("delay", "MB/s", () -> {
             client.call("floor-bulk", tcp.deepCopy().put("bytes", bytes));
-            bulk(network, bytes, true);
-            bulk(network, bytes, false);
-        } while (System.nanoTime() < until);
+            return 2 * bytes / 1e6 / (bulk(network, bytes, true) + bulk(network, bytes, false));
+        });
     }
 
     private static void measure(

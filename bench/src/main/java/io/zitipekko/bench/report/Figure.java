@@ -16,9 +16,9 @@ import java.util.OptionalDouble;
  */
 public record Figure(String name, String unit, List<Double> runs, OptionalDouble floor, Map<String, Double> processes) {
     public Figure {
-        if (runs.isEmpty() || runs.stream().anyMatch(run -> !Double.isFinite(run))) {
+        if (runs.isEmpty() || runs.stream().anyMatch(run -> !Double.isFinite(run) || run < 0)) {
             throw new IllegalArgumentException(
-                    name + ": samples " + runs + " (expected: at least one, all of them numbers)");
+                    name + ": samples " + runs + " (expected: at least one, all of them numbers, none below zero)");
         }
         runs = List.copyOf(runs);
         processes = Map.copyOf(processes);
@@ -59,7 +59,24 @@ public record Figure(String name, String unit, List<Double> runs, OptionalDouble
                 : OptionalDouble.empty();
     }
 
+    /**
+     * This figure, if each sample is above {@code bound}. A smaller one shows that the bench measured something else.
+     *
+     * @param why the reason for the bound
+     */
+    public Figure above(double bound, String why) {
+        if (min() <= bound) {
+            throw new IllegalArgumentException(
+                    name + ": " + min() + " " + unit + " cannot be true (expected: above " + bound + ", " + why + ")");
+        }
+        return this;
+    }
+
     public boolean largerIsBetter() {
+        return largerIsBetter(unit);
+    }
+
+    static boolean largerIsBetter(String unit) {
         return unit.endsWith("/s");
     }
 

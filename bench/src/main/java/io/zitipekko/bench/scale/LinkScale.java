@@ -107,11 +107,11 @@ final class LinkScale {
 
     /** Warms up the routers behind the links, which have carried no data yet. */
     private void warmUp(List<String> services) {
-        long until = System.nanoTime() + setting.sizes().warmup().toNanos();
-        do {
+        setting.warmUp(PREFIX + services.size() + ".rate", "MB/s", () -> {
             network.open(services, services.size(), setting.sizes().bytes() / services.size(), true);
-            network.client().call("move", Agent.arguments());
-        } while (System.nanoTime() < until);
+            JsonNode moved = network.client().call("move", Agent.arguments());
+            return setting.sizes().bytes() / 1e6 / moved.path("seconds").asDouble();
+        });
     }
 
     private Rounds measure(List<String> services) {

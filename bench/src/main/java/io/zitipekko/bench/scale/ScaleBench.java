@@ -105,12 +105,11 @@ public final class ScaleBench implements Bench {
     }
 
     private static void warmUp(Setting setting) {
-        setting.progress().say("scale: warm-up");
-        long until = System.nanoTime() + setting.sizes().warmup().toNanos();
-        do {
+        setting.warmUp("scale.circuits." + WARMING + ".rate", "MB/s", () -> {
             open(setting, WARMING);
-            flow(setting);
-        } while (System.nanoTime() < until);
+            JsonNode moved = flow(setting);
+            return sum(moved.path("each")) / 1e6 / moved.path("seconds").asDouble();
+        });
         setting.network().awaitNoCircuits();
     }
 
@@ -150,6 +149,10 @@ public final class ScaleBench implements Bench {
     private static void dialing(Setting setting) {
         Curve rate = new Curve("Dials", "dialers at once", "dials a second");
         Curve latency = new Curve("Time of a dial", "dialers at once", "ms");
+        setting.warmUp("scale.dialers." + WARMING + ".rate", "/s", () -> {
+            JsonNode dialed = dial(setting, WARMING);
+            return Agent.millis(dialed).length / dialed.path("seconds").asDouble();
+        });
         for (int n : doubling(dialers(setting))) {
             setting.progress().say("scale.dialers.%d", n);
             Rounds rounds = new Rounds();

@@ -43,6 +43,16 @@ final class FigureTest {
     }
 
     @Test
+    void refusesAValueThatCannotBeTrue() {
+        Figure restart = Figure.of("restart.router", "s", List.of(2.8, 0.09, 3.1));
+
+        assertThatThrownBy(() -> Figure.of("memory.circuit", "KiB", -1.5)).hasMessageContaining("none below zero");
+        assertThatThrownBy(() -> restart.above(0.2, "a JVM has to start"))
+                .hasMessage("restart.router: 0.09 s cannot be true (expected: above 0.2, a JVM has to start)");
+        assertThat(restart.above(0.05, "no reason")).isEqualTo(restart);
+    }
+
+    @Test
     void cpuOfAllProcessesIsSummedAndEachOnesPartIsKept() {
         Rounds rounds = new Rounds();
 
