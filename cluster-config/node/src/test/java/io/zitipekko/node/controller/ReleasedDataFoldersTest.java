@@ -1,0 +1,277 @@
+package io.zitipekko.node.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitRecords;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitTable;
+import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
+import io.zitipekko.actors.controller.fabric.link.LinkSettings;
+import io.zitipekko.actors.controller.fabric.peer.HostedNews;
+import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
+import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
+import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
+import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
+import io.zitipekko.actors.controller.log.ModelLogSettings;
+import io.zitipekko.actors.controller.log.ReplicatedModel;
+import io.zitipekko.actors.controller.log.entry.ModelCodec;
+import io.zitipekko.actors.controller.login.password.PasswordHashing;
+import io.zitipekko.actors.controller.work.BoundedWork;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.ApiSession;
+import io.zitipekko.actors.model.entity.AuthPolicy;
+import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Config;
+import io.zitipekko.actors.model.entity.ConfigType;
+import io.zitipekko.actors.model.entity.Controller;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.ExternalJwtSigner;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Precedence;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.Session;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.type.ApiSessionCertificates;
+import io.zitipekko.actors.model.type.ApiSessions;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.Cas;
+import io.zitipekko.actors.model.type.ConfigTypes;
+import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Enrollments;
+import io.zitipekko.actors.model.type.EntityTypes;
+import io.zitipekko.actors.model.type.ExternalJwtSigners;
+import io.zitipekko.actors.model.type.Fleets;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.PostureChecks;
+import io.zitipekko.actors.model.type.RemovedControllers;
+import io.zitipekko.actors.model.type.Revocations;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.Sessions;
+import io.zitipekko.actors.model.type.Terminators;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Opens the data folder that each release wrote with {@code packaging/release/data-fixture.sh}. Its certificates and
+ * sessions have expired, so nothing here uses today's time.
+ */
+@Timeout(120)
+class ReleasedDataFoldersTest {
+    private static final Path FIXTURES = Path.of("src/test/resources/data-folders");
+
+    @TempDir
+    Path data;
+
+    static List<String> releases() throws IOException {
+        try (Stream<Path> files = Files.list(FIXTURES)) {
+            return files.map(file -> file.getFileName().toString().replace(".zip", ""))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void aControllerGoesOnWithTheFolderOfARelease(String release) throws IOException {
+        unpack(FIXTURES.resolve(release + ".zip"));
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "ziti");
+        ModelLogSettings settings =
+                ModelLogSettings.alone(data, "ctrl1", UUID.randomUUID()).withTrustDomain("fixture");
+        try (ReplicatedModel model =
+                ReplicatedModel.start(system, settings).toCompletableFuture().join()) {
+            ModelView view = model.view();
+            Controller writer = only(view, Controllers.TYPE);
+            assertThat(writer.version()).startsWith("ziti-pekko-" + release);
+            for (EntityType<?> type : EntityTypes.all()) {
+                if (writer.has(type.since())) {
+                    assertEachFieldIsKnown(view, type);
+                }
+            }
+            assertServices(view);
+            assertIdentities(view);
+            assertLogins(view);
+            assertPolicies(view);
+            assertRouters(view);
+            assertHostsAndCircuits(model);
+
+            Service web = service(view, "web");
+            Change renaming = new Change.Put<>(Services.TYPE, web.with().name("www").build(), web);
+            model.propose(new Proposal(List.of(renaming), Proposal.Author.CONTROLLER))
+                    .toCompletableFuture()
+                    .join();
+            assertThat(service(model.view(), "www").id()).isEqualTo(web.id());
+        } finally {
+            system.terminate();
+        }
+    }
+
+    /** A proposal has an entity with all its stored fields, and its expected value with the known ones only. */
+    private static <E extends Entity> void assertEachFieldIsKnown(ModelView view, EntityType<E> type)
+            throws IOException {
+        assertThat(view.all(type)).as("%s", type).isNotEmpty();
+        for (E entity : view.all(type)) {
+            Proposal same = new Proposal(List.of(new Change.Put<>(type, entity, entity)), Proposal.Author.CONTROLLER);
+            JsonNode change =
+                    new CBORMapper().readTree(ModelCodec.encodeProposal(same)).at("/changes/0");
+            assertThat(change.required("expected")).as("%s", type).isEqualTo(change.required("entity"));
+        }
+    }
+
+    private static void assertServices(ModelView view) {
+        assertThat(view.all(Services.TYPE))
+                .as("the log after the snapshot renames one and deletes one")
+                .extracting(Service::name, Service::encryptionRequired)
+                .containsExactlyInAnyOrder(tuple("web", true), tuple("database", false), tuple("after-snapshot", true));
+        Service web = service(view, "web");
+        assertThat(web.terminatorStrategy()).isEqualTo("weighted");
+        assertThat(web.maxIdleTimeMillis()).isEqualTo(3_600_000);
+        assertThat(web.meta().tags()).isEqualTo(Map.of("owner", "Zoë"));
+        Config config = only(view, Configs.TYPE);
+        assertThat(web.configs()).containsExactly(config.id());
+        assertThat(config.data()).hasToString("{\"port\":8080}");
+        assertThat(view.get(ConfigTypes.TYPE, config.configTypeId()).map(ConfigType::name))
+                .contains("web.v1");
+    }
+
+    private static void assertIdentities(ModelView view) {
+        Identity alice = identity(view, "alice");
+        assertThat(alice.externalId()).isEqualTo("alice@example.net");
+        assertThat(alice.appData()).isEqualTo(Map.of("floor", "3"));
+        assertThat(alice.admin()).isFalse();
+        assertThat(identity(view, "Default Admin").admin()).isTrue();
+        assertThat(identity(view, "bob").disabledAt()).isNotNull();
+        assertThat(only(view, Enrollments.TYPE).identityId())
+                .isEqualTo(identity(view, "bob").id());
+        assertThat(identity(view, "server").serviceHostingPrecedences())
+                .isEqualTo(Map.of(service(view, "web").id().value(), Precedence.REQUIRED));
+    }
+
+    private static void assertLogins(ModelView view) {
+        Identity alice = identity(view, "alice");
+        Optional<Authenticator.Password> password = view.all(Authenticators.TYPE).stream()
+                .filter(authenticator -> authenticator.identityId().equals(alice.id()))
+                .map(authenticator -> (Authenticator.Password) authenticator.credential())
+                .findFirst();
+        assertThat(new PasswordHashing(new BoundedWork(Runnable::run, 1, "hashing")).matches(password, "alice-password"))
+                .isCompletedWithValue(true);
+        AuthPolicy staff = view.get(AuthPolicies.TYPE, alice.authPolicyId()).orElseThrow();
+        assertThat(staff)
+                .extracting(AuthPolicy::updbMinPasswordLength, AuthPolicy::updbMaxAttempts, AuthPolicy::updbLockoutMinutes)
+                .containsExactly(12, 5, 15);
+        ExternalJwtSigner signer = only(view, ExternalJwtSigners.TYPE);
+        assertThat(staff.extJwt().allowedSigners()).containsExactly(signer.id());
+        assertThat(signer.issuer()).isEqualTo("https://idp.example.net");
+        assertThat(only(view, Cas.TYPE).identityRoles()).containsExactly("guests");
+        assertThat(only(view, Mfas.TYPE).identityId()).isEqualTo(alice.id());
+        ApiSession session = view.get(ApiSessions.TYPE, only(view, ApiSessionCertificates.TYPE).apiSessionId())
+                .orElseThrow();
+        assertThat(session.identityId()).isEqualTo(alice.id());
+        assertThat(view.all(Sessions.TYPE))
+                .extracting(Session::apiSessionId, Session::serviceId)
+                .contains(tuple(session.id(), service(view, "web").id()));
+        assertThat(view.all(Revocations.TYPE))
+                .extracting(revocation -> revocation.id().value())
+                .contains("3f0c2a52-6f0e-4a5b-9d1e-0c6f5b7a8e91");
+    }
+
+    private static void assertPolicies(ModelView view) {
+        Service web = service(view, "web");
+        Identity alice = identity(view, "alice");
+        Identity server = identity(view, "server");
+        assertThat(view.policies().identities(web.id(), PolicyType.DIAL)).containsOnly(alice.id(), server.id());
+        assertThat(view.policies().identities(web.id(), PolicyType.BIND)).containsOnly(server.id());
+        assertThat(view.policies().allowsUnchecked(alice.id(), service(view, "database").id(), PolicyType.DIAL))
+                .as("its policy has a posture check")
+                .isFalse();
+        assertThat(view.policies().routers(alice.id(), web.id()))
+                .containsOnly(only(view, EdgeRouters.TYPE).id());
+        assertThat(view.all(PostureChecks.TYPE))
+                .extracting(check -> check.subtype().typeId())
+                .containsExactlyInAnyOrder("DOMAIN", "OS", "MAC", "MFA", "PROCESS", "PROCESS_MULTI");
+    }
+
+    private static void assertRouters(ModelView view) {
+        EdgeRouter router = only(view, EdgeRouters.TYPE);
+        assertThat(router)
+                .extracting(EdgeRouter::name, EdgeRouter::cost, EdgeRouter::trusted, EdgeRouter::tunnelerEnabled)
+                .containsExactly("r1", 10, true, true);
+        assertThat(only(view, Terminators.TYPE))
+                .extracting(Terminator::routerId, Terminator::address, Terminator::cost)
+                .containsExactly(router.id(), "tcp:127.0.0.1:5432", 3);
+        assertThat(only(view, Fleets.TYPE).limit()).isEqualTo(5);
+        assertThat(only(view, RemovedControllers.TYPE).id().value()).isEqualTo("ctrl2");
+    }
+
+    private void assertHostsAndCircuits(ReplicatedModel model) {
+        InstantSource then = InstantSource.fixed(
+                service(model.view(), "after-snapshot").meta().updatedAt());
+        KnownHosts hosts = new KnownHosts(
+                new SoftTerminators(model, new EventBus(), then, new DialCosts(then)),
+                new QuiescedRouters(then),
+                new LinkSettings(then),
+                model);
+        CircuitRecords circuits = new CircuitRecords();
+
+        FabricFiles.open(data, hosts, new KnownCircuits(new CircuitTable(), circuits, "ctrl1"), true, then.instant())
+                .close();
+
+        String web = service(model.view(), "web").id().value();
+        assertThat(hosts.all())
+                .extracting(HostedNews::service, HostedNews::host)
+                .containsExactly(tuple(web, identity(model.view(), "server").id().value()));
+        assertThat(circuits.all()).extracting(circuit -> circuit.service()).containsExactly(web);
+    }
+
+    private static Service service(ModelView view, String name) {
+        return view.find(Services.TYPE, Services.BY_NAME, name).orElseThrow();
+    }
+
+    private static Identity identity(ModelView view, String name) {
+        return view.find(Identities.TYPE, Identities.BY_NAME, name).orElseThrow();
+    }
+
+    private static <E extends Entity> E only(ModelView view, EntityType<E> type) {
+        assertThat(view.all(type)).as("%s", type).hasSize(1);
+        return view.all(type).iterator().next();
+    }
+
+    private void unpack(Path zip) throws IOException {
+        try (FileSystem packed = FileSystems.newFileSystem(zip);
+                Stream<Path> entries = Files.walk(packed.getPath("/"))) {
+            for (Path entry : entries.filter(Files::isRegularFile).toList()) {
+                Path file = data.resolve(entry.toString().substring(1));
+                Files.createDirectories(file.getParent());
+                Files.copy(entry, file);
+            }
+        }
+    }
+}

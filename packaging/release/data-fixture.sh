@@ -1,0 +1,155 @@
+#!/usr/bin/env bash
+# Saves a data folder that a release has written, for the test that every later release opens it (ReleasedDataFoldersTest).
+#
+#   packaging/release/data-fixture.sh [LAUNCHER]      default: the build of this checkout
+#
+# The folder has every entity type, a snapshot, log entries after it, a host and an open circuit. It holds no private key; its passwords
+# and tokens belong to a network that is deleted when this script exits. Uses PORT_BASE and the next 6 ports.
+set -euo pipefail
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+ziti=$(readlink -f "${1:-$root/ziti-pekko}")
+base=${PORT_BASE:-25380} patience=${PATIENCE:-90}
+# This first command builds the checkout if needed. The later ones must not replace the jars of running nodes.
+version=$("$ziti" --version | grep -oE '[0-9]+\.[0-9]+\.[0-9]+' | head -n 1)
+fixture=$root/cluster-config/node/src/test/resources/data-folders/$version.zip
+# The controller writes a snapshot after this many changes.
+snapshot_after=64
+
+work=$(mktemp -d "${TMPDIR:-/tmp}/ziti-pekko-fixture.XXXXXX")
+declare -A pid=()
+finish() {
+  local code=$?
+  kill "${pid[@]}" 2>/dev/null || true
+  wait
+  if [ $code = 0 ]; then rm -rf "$work"; else echo "no fixture was made; config files and logs are in $work" >&2; fi
+  exit $code
+}
+trap finish EXIT
+cd "$work"
+export ZITI_PEKKO_NO_BUILD=1 ZITI_CONFIG_DIR=$work/login
+export ZITI_PEKKO_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dziti.model-log.snapshot-after=$snapshot_after"
+
+await() { # WHAT COMMAND...
+  local deadline=$((SECONDS + patience))
+  until "${@:2}" >attempt.out 2>&1; do
+    [ $SECONDS -lt $deadline ] || { echo "not within $patience s: $1: $(tail -n 3 attempt.out)" >&2; exit 1; }
+    sleep 0.3
+  done
+}
+start() { # NAME COMMAND...
+  "${@:2}" >"$1.log" 2>&1 </dev/null &
+  pid[$1]=$!
+}
+call() { # TOKEN METHOD PATH [BODY]
+  local answer
+  answer=$(curl -sS --fail-with-body --cacert pki/root-ca/certs/root-ca.chain.pem -H "zt-session: $1" -X "$2" \
+    "https://localhost:$base/$3" ${4:+-d "$4"}) || { echo "$2 $3: $answer" >&2; return 1; }
+  printf '%s\n' "$answer"
+}
+manage() { call "$admin" "$1" "edge/management/v1/$2" "${3:-}"; }
+create() { manage POST "$1" "$2" | jq -er .data.id; }
+add() { create "$@" >/dev/null; }
+log_in() { call none POST "edge/$1/v1/authenticate?method=password" "{\"username\":\"$2\",\"password\":\"$3\"}" | jq -er .data.token; }
+as_text() { jq -Rs . "$1"; }
+
+"$ziti" pki create root --pki-root pki --trust-domain fixture >/dev/null
+"$ziti" pki create intermediate --pki-root pki --trust-domain fixture >/dev/null
+for n in 1 2; do
+  "$ziti" pki create node --pki-root pki --name ctrl$n --dns localhost --spiffe-id spiffe://fixture/controller/ctrl$n >/dev/null
+  "$ziti" create config controller --name ctrl$n --address localhost:$((base + 2 * n - 2)) \
+    --cluster-address 127.0.0.1:$((base + 2 * n - 1)) -o ctrl$n.yml >/dev/null
+  start ctrl$n "$ziti" controller run ctrl$n.yml
+done
+for n in 1 2; do await "ctrl$n starts" grep waits ctrl$n.log; done
+"$ziti" agent cluster init admin admin-password 'Default Admin' --pid "${pid[ctrl1]}" >/dev/null
+await "the administrator logs in" log_in management admin admin-password
+admin=$(log_in management admin admin-password)
+"$ziti" agent cluster add tls:localhost:$((base + 2)) --pid "${pid[ctrl1]}" >/dev/null
+"$ziti" agent cluster remove ctrl2 --pid "${pid[ctrl1]}" >/dev/null
+
+for name in partner provider; do
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$name" -days 1 -keyout $name.key -out $name.pem 2>/dev/null
+done
+add cas '{"name":"partner","certPem":'"$(as_text partner.pem)"',"isAuthEnabled":true,"isAutoCaEnrollmentEnabled":true,
+  "isOttCaEnrollmentEnabled":true,"identityRoles":["guests"],"externalIdClaim":{"location":"COMMON_NAME","matcher":"ALL",
+  "matcherCriteria":"","parser":"NONE","parserCriteria":"","index":0}}'
+signer=$(create external-jwt-signers '{"name":"provider","enabled":true,"issuer":"https://idp.example.net","audience":"ziti","kid":"one",
+  "certPem":'"$(as_text provider.pem)"',"claimsProperty":"email","useExternalId":true,"scopes":["email"],"clientId":"ziti"}')
+staff=$(create auth-policies '{"name":"staff","primary":{"cert":{"allowed":true,"allowExpiredCerts":false},
+  "extJwt":{"allowed":true,"allowedSigners":["'"$signer"'"]},"updb":{"allowed":true,"minPasswordLength":12,"maxAttempts":5,
+  "lockoutDurationMinutes":15,"requireSpecialChar":true,"requireNumberChar":false,"requireMixedCase":false}},"secondary":{"requireTotp":false}}')
+type=$(create config-types '{"name":"web.v1","schema":{"type":"object","properties":{"port":{"type":"integer"}}}}')
+config=$(create configs '{"name":"web-port","configTypeId":"'"$type"'","data":{"port":8080}}')
+web=$(create services '{"name":"web","encryptionRequired":true,"roleAttributes":["sites"],"configs":["'"$config"'"],
+  "terminatorStrategy":"weighted","maxIdleTimeMillis":3600000,"tags":{"owner":"Zoë"}}')
+database=$(create services '{"name":"database","encryptionRequired":false}')
+deleted=$(create services '{"name":"deleted","encryptionRequired":true}')
+renamed=$(create services '{"name":"before-snapshot","encryptionRequired":true}')
+
+domain=$(create posture-checks '{"name":"domain","typeId":"DOMAIN","domains":["example.net"]}')
+add posture-checks '{"name":"os","typeId":"OS","operatingSystems":[{"type":"Linux","versions":[">=6.0.0"]}]}'
+add posture-checks '{"name":"mac","typeId":"MAC","macAddresses":["00005e005301"]}'
+add posture-checks '{"name":"mfa","typeId":"MFA","timeoutSeconds":600,"promptOnWake":true}'
+add posture-checks '{"name":"process","typeId":"PROCESS","process":{"osType":"Linux","path":"/usr/bin/agent","hashes":["ab12"]}}'
+add posture-checks '{"name":"processes","typeId":"PROCESS_MULTI","semantic":"AnyOf","processes":[{"osType":"Windows","path":"C:\\agent.exe"}]}'
+
+alice=$(create identities '{"name":"alice","type":"Default","isAdmin":false,"roleAttributes":["clients"],"authPolicyId":"'"$staff"'",
+  "externalId":"alice@example.net","appData":{"floor":"3"}}')
+add authenticators '{"method":"updb","identityId":"'"$alice"'","username":"alice","password":"alice-password"}'
+server=$(create identities '{"name":"server","type":"Default","isAdmin":false,"roleAttributes":["hosts","clients"],"enrollment":{"ott":true},
+  "defaultHostingCost":7,"serviceHostingPrecedences":{"'"$web"'":"required"}}')
+bob=$(create identities '{"name":"bob","type":"Default","isAdmin":false,"enrollment":{"ott":true}}')
+manage POST "identities/$bob/disable" '{"durationMinutes":0}' >/dev/null
+add service-policies '{"name":"dial","type":"Dial","semantic":"AnyOf","identityRoles":["#clients"],"serviceRoles":["#sites"]}'
+add service-policies '{"name":"bind","type":"Bind","semantic":"AllOf","identityRoles":["#hosts"],"serviceRoles":["@'"$web"'"]}'
+add service-policies '{"name":"checked","type":"Dial","semantic":"AnyOf","identityRoles":["@'"$alice"'"],"serviceRoles":["@'"$database"'"],
+  "postureCheckRoles":["@'"$domain"'"]}'
+add edge-router-policies '{"name":"all","semantic":"AnyOf","identityRoles":["#all"],"edgeRouterRoles":["#public"]}'
+add service-edge-router-policies '{"name":"all","semantic":"AnyOf","serviceRoles":["#all"],"edgeRouterRoles":["#all"]}'
+call "$admin" POST fabric/v1/fleets \
+  '{"name":"west","limit":5,"roleAttributes":["west"],"expiresAt":"'"$(jq -nr 'now + 86400 | todate')"'"}' >/dev/null
+add revocations '{"type":"JTI","id":"3f0c2a52-6f0e-4a5b-9d1e-0c6f5b7a8e91"}'
+
+router=$(create edge-routers '{"name":"r1","roleAttributes":["public"],"cost":10,"isTunnelerEnabled":true}')
+manage GET "edge-routers/$router" | jq -er .data.enrollmentJwt >r1.jwt
+"$ziti" create config router r1 --address localhost:$((base + 4)) --controller "localhost:$base" -o r1.yml >/dev/null
+"$ziti" router enroll r1.yml --jwt r1.jwt >r1.enroll 2>&1
+start r1 "$ziti" router run r1.yml
+add terminators '{"service":"'"$database"'","router":"'"$router"'","binding":"transport","address":"tcp:127.0.0.1:5432","cost":3}'
+manage GET "identities/$server" | jq -er .data.enrollment.ott.jwt >server.jwt
+"$ziti" enroll server.jwt >server.enroll 2>&1
+
+session=$(log_in client alice alice-password)
+as_alice() { call "$session" POST "edge/client/v1/$1" "$2" >/dev/null; }
+as_alice posture-response '{"id":"'"$domain"'","typeId":"DOMAIN","domain":"example.net"}'
+as_alice sessions '{"serviceId":"'"$web"'","type":"Dial"}'
+openssl req -new -key partner.key -subj /CN=alice -out alice.csr
+as_alice current-api-session/certificates '{"csr":'"$(as_text alice.csr)"'}'
+as_alice current-identity/mfa '{}'
+
+start listener python3 -m http.server --bind 127.0.0.1 $((base + 5))
+start host "$ziti" host web 127.0.0.1:$((base + 5)) -i server.json
+start proxy "$ziti" proxy web:$((base + 6)) -i server.json
+await "web is reached through the network" curl -sSf http://127.0.0.1:$((base + 6))/r1.yml
+exec 3<>/dev/tcp/127.0.0.1/$((base + 6))
+one_circuit() { call "$admin" GET fabric/v1/circuits | jq -e '.data | length == 1'; }
+await "one circuit is open" one_circuit
+
+# Changes until the next snapshot has all of the above. The two after it are in the log only.
+data=$(sed -n 's/^ *dataDir: *"\{0,1\}\([^"]*\)"\{0,1\}$/\1/p' ctrl1.yml)
+snapshots() { find "$data" -name 'snapshot.*[0-9]' | sort; }
+before=$(snapshots)
+for ((n = 0; ; n++)); do
+  [ "$(snapshots)" = "$before" ] || break
+  [ $n -lt $((4 * snapshot_after)) ] || { echo "the controller writes no snapshot" >&2; exit 1; }
+  manage PATCH "services/$deleted" "{\"tags\":{\"change\":$n}}" >/dev/null
+done
+manage DELETE "services/$deleted" >/dev/null
+manage PATCH "services/$renamed" '{"name":"after-snapshot"}' >/dev/null
+
+kill "${pid[ctrl1]}"
+wait "${pid[ctrl1]}" || true
+unset 'pid[ctrl1]'
+mkdir -p "$(dirname "$fixture")"
+(cd "$data" && python3 -m zipfile -c "$fixture" ./*)
+echo "${fixture#"$root"/}"
