@@ -64,7 +64,9 @@ public final class BenchCommand implements Callable<Integer> {
     @Nullable
     Long bytes;
 
-    @Option(names = "--warmup", description = "Warm up until nothing has become faster for so many seconds (default: 10).")
+    @Option(
+            names = "--warmup",
+            description = "Warm up until nothing has become faster for so many seconds (default: 10).")
     @Nullable
     Double warmup;
 

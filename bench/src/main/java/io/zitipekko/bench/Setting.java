@@ -1,16 +1,16 @@
 package io.zitipekko.bench;
 
-import java.util.function.DoubleSupplier;
-import io.zitipekko.bench.report.Warmup;
-import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.floor.Floors;
 import io.zitipekko.bench.process.BenchNetwork;
 import io.zitipekko.bench.process.Launcher;
+import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Progress;
 import io.zitipekko.bench.report.Report;
+import io.zitipekko.bench.report.Warmup;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**

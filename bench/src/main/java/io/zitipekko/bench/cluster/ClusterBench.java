@@ -109,12 +109,7 @@ public final class ClusterBench implements Bench {
                 int leader = network.leader();
                 List<RunningProcess> controllers = network.controllers();
                 write(setting, rounds, "cluster.write.leader", connect(network, leader), controllers);
-                write(
-                        setting,
-                        rounds,
-                        "cluster.write.follower",
-                        connect(network, (leader + 1) % 3),
-                        controllers);
+                write(setting, rounds, "cluster.write.follower", connect(network, (leader + 1) % 3), controllers);
             }
             if (chosen(setting, KILLED) || chosen(setting, ADOPTED)) {
                 network.addRouters();
@@ -134,12 +129,7 @@ public final class ClusterBench implements Bench {
         if (chosen(setting, WRITE)) {
             ControlPlane alone = new ControlPlane(setting);
             List<RunningProcess> controller = List.of(setting.network().controller());
-            write(
-                    setting,
-                    rounds,
-                    "cluster.write.alone",
-                    alone::admin,
-                    controller);
+            write(setting, rounds, "cluster.write.alone", alone::admin, controller);
         }
     }
 
@@ -151,7 +141,8 @@ public final class ClusterBench implements Bench {
             List<RunningProcess> controllers) {
         setting.progress().say("%s", name);
         try (Load load = new Load(WRITERS, connect)) {
-            setting.warmUp(name, "/s", () -> load.during(setting.sizes().round(), this::create).rate());
+            setting.warmUp(name, "/s", () -> load.during(setting.sizes().round(), this::create)
+                    .rate());
             for (int i = 0; i < setting.sizes().rounds(); i++) {
                 CpuMeter cpu = CpuMeter.start(controllers);
                 Load.Result result = load.during(setting.sizes().round(), this::create);

@@ -1,6 +1,5 @@
 package io.zitipekko.bench.control;
 
-import java.util.function.DoubleSupplier;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.bench.Bench;
@@ -13,6 +12,7 @@ import io.zitipekko.bench.process.RunningProcess;
 import io.zitipekko.bench.report.Figure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleSupplier;
 
 /**
  * The memory of idle objects. Compares the live heap after a full collection with and without them, and divides by

@@ -1,6 +1,5 @@
 package io.zitipekko.bench.control;
 
-import io.zitipekko.bench.report.Figure;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.bench.Bench;
 import io.zitipekko.bench.BenchException;
@@ -9,6 +8,7 @@ import io.zitipekko.bench.Sizes;
 import io.zitipekko.bench.process.Agent;
 import io.zitipekko.bench.process.BenchNetwork;
 import io.zitipekko.bench.process.CpuMeter;
+import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Rounds;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +74,10 @@ public final class RestartBench implements Bench {
         }
         for (Figure figure : rounds.figures()) {
             setting.report()
-                    .add(figure.unit().equals("s") ? figure.above(FASTEST_START_SECONDS, "a JVM has to start") : figure);
+                    .add(
+                            figure.unit().equals("s")
+                                    ? figure.above(FASTEST_START_SECONDS, "a JVM has to start")
+                                    : figure);
         }
     }
 

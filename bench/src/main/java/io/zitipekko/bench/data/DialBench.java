@@ -9,7 +9,6 @@ import io.zitipekko.bench.process.BenchNetwork;
 import io.zitipekko.bench.process.CpuMeter;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Rounds;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 

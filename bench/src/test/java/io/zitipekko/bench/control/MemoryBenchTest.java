@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 class MemoryBenchTest {
     @Test
     void aHeapCountsOnlyWhenItHasStoppedShrinking() {
-        assertThat(MemoryBench.settled(DoubleStream.of(9000, 7000, 6000, 5995, 1).iterator()::nextDouble))
+        assertThat(MemoryBench.settled(
+                        DoubleStream.of(9000, 7000, 6000, 5995, 1).iterator()::nextDouble))
                 .isEqualTo(5995);
     }
 }

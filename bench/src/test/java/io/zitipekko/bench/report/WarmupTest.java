@@ -36,7 +36,8 @@ class WarmupTest {
 
     @Test
     void slowGainsAddUp() {
-        assertThat(warmUp("/s", at -> 1000 * Math.pow(1.03, Math.min(8, at / 5))).seconds())
+        assertThat(warmUp("/s", at -> 1000 * Math.pow(1.03, Math.min(8, at / 5)))
+                        .seconds())
                 .isEqualTo(55);
     }
 

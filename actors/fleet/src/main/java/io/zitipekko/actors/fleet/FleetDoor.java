@@ -1,7 +1,7 @@
 package io.zitipekko.actors.fleet;
 
-import org.apache.pekko.actor.typed.internal.receptionist.DefaultServiceKey;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.internal.receptionist.DefaultServiceKey;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 import org.apache.pekko.stream.SinkRef;
 import org.apache.pekko.stream.SourceRef;

@@ -1,27 +1,19 @@
 package io.zitipekko.actors.fleet;
 
-import org.apache.pekko.util.ByteString;
-import org.apache.pekko.stream.javadsl.StreamRefs;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.serialization.Serializers;
-import org.apache.pekko.serialization.Serializer;
-import org.apache.pekko.serialization.SerializationExtension;
-import org.apache.pekko.serialization.Serialization;
-import java.util.Map;
-import java.io.NotSerializableException;
-import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
+import java.io.NotSerializableException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,6 +23,14 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
+import org.apache.pekko.serialization.Serializer;
+import org.apache.pekko.serialization.Serializers;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.StreamRefs;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,7 +108,8 @@ class FleetSystemTest {
                 byte[] bytes = serialization.serialize(form.getKey()).get();
 
                 assertThat(serializer.identifier()).isEqualTo(33);
-                assertThat(name + " " + new CBORMapper().readValue(bytes, Map.class).keySet())
+                assertThat(name + " "
+                                + new CBORMapper().readValue(bytes, Map.class).keySet())
                         .isEqualTo("io.zitipekko.actors.fleet.FleetDoor$" + form.getValue());
                 assertThat(serialization.deserialize(bytes, 33, name).get()).hasSameClassAs(form.getKey());
             }

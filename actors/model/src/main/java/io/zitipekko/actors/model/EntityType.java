@@ -2,6 +2,7 @@ package io.zitipekko.actors.model;
 
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class EntityType<E extends Entity> {
     private final List<Crowd<E>> crowds;
     private final Rules<E> rules;
     private final Optional<Examiner<E>> examiner;
-    private final String since;
+    private final CapabilityLevel since;
 
     private EntityType(Builder<E> builder) {
         this.name = builder.name;
@@ -101,8 +102,8 @@ public final class EntityType<E extends Entity> {
         return examiner;
     }
 
-    /** The first release that knows this type, e.g. {@code 0.2.0}. Empty for a type that all releases know. */
-    public String since() {
+    /** The lowest level that knows this type. */
+    public CapabilityLevel since() {
         return since;
     }
 
@@ -210,7 +211,7 @@ public final class EntityType<E extends Entity> {
         private final List<Crowd<E>> crowds = new ArrayList<>();
         private Rules<E> rules = (entity, before, entities) -> {};
         private @Nullable Examiner<E> examiner;
-        private String since = "";
+        private CapabilityLevel since = CapabilityLevel.BASE;
 
         private Builder(String name, Class<E> type, Function<String, EntityId> idOf) {
             this.name = Objects.requireNonNull(name, "name");
@@ -258,11 +259,11 @@ public final class EntityType<E extends Entity> {
         }
 
         /**
-         * Names the first release that knows this type. Each new type needs it: the writer refuses its entities as long as a
-         * controller has an older release, which would stop taking part.
+         * Names the lowest level that knows this type. Each new type needs it: the writer refuses its entities as long as a
+         * controller has a lower one, because that controller would stop taking part.
          */
-        public Builder<E> since(String release) {
-            this.since = Objects.requireNonNull(release, "release");
+        public Builder<E> since(CapabilityLevel level) {
+            this.since = Objects.requireNonNull(level, "level");
             return this;
         }
 

@@ -60,9 +60,7 @@ import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.Terminators;
-import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -124,7 +122,8 @@ class ReleasedDataFoldersTest {
             assertHostsAndCircuits(model);
 
             Service web = service(view, "web");
-            Change renaming = new Change.Put<>(Services.TYPE, web.with().name("www").build(), web);
+            Change renaming =
+                    new Change.Put<>(Services.TYPE, web.with().name("www").build(), web);
             model.propose(new Proposal(List.of(renaming), Proposal.Author.CONTROLLER))
                     .toCompletableFuture()
                     .join();
@@ -181,18 +180,22 @@ class ReleasedDataFoldersTest {
                 .filter(authenticator -> authenticator.identityId().equals(alice.id()))
                 .map(authenticator -> (Authenticator.Password) authenticator.credential())
                 .findFirst();
-        assertThat(new PasswordHashing(new BoundedWork(Runnable::run, 1, "hashing")).matches(password, "alice-password"))
+        assertThat(new PasswordHashing(new BoundedWork(Runnable::run, 1, "hashing"))
+                        .matches(password, "alice-password"))
                 .isCompletedWithValue(true);
         AuthPolicy staff = view.get(AuthPolicies.TYPE, alice.authPolicyId()).orElseThrow();
         assertThat(staff)
-                .extracting(AuthPolicy::updbMinPasswordLength, AuthPolicy::updbMaxAttempts, AuthPolicy::updbLockoutMinutes)
+                .extracting(
+                        AuthPolicy::updbMinPasswordLength, AuthPolicy::updbMaxAttempts, AuthPolicy::updbLockoutMinutes)
                 .containsExactly(12, 5, 15);
         ExternalJwtSigner signer = only(view, ExternalJwtSigners.TYPE);
         assertThat(staff.extJwt().allowedSigners()).containsExactly(signer.id());
         assertThat(signer.issuer()).isEqualTo("https://idp.example.net");
         assertThat(only(view, Cas.TYPE).identityRoles()).containsExactly("guests");
         assertThat(only(view, Mfas.TYPE).identityId()).isEqualTo(alice.id());
-        ApiSession session = view.get(ApiSessions.TYPE, only(view, ApiSessionCertificates.TYPE).apiSessionId())
+        ApiSession session = view.get(
+                        ApiSessions.TYPE,
+                        only(view, ApiSessionCertificates.TYPE).apiSessionId())
                 .orElseThrow();
         assertThat(session.identityId()).isEqualTo(alice.id());
         assertThat(view.all(Sessions.TYPE))
@@ -209,7 +212,8 @@ class ReleasedDataFoldersTest {
         Identity server = identity(view, "server");
         assertThat(view.policies().identities(web.id(), PolicyType.DIAL)).containsOnly(alice.id(), server.id());
         assertThat(view.policies().identities(web.id(), PolicyType.BIND)).containsOnly(server.id());
-        assertThat(view.policies().allowsUnchecked(alice.id(), service(view, "database").id(), PolicyType.DIAL))
+        assertThat(view.policies()
+                        .allowsUnchecked(alice.id(), service(view, "database").id(), PolicyType.DIAL))
                 .as("its policy has a posture check")
                 .isFalse();
         assertThat(view.policies().routers(alice.id(), web.id()))
@@ -247,7 +251,8 @@ class ReleasedDataFoldersTest {
         String web = service(model.view(), "web").id().value();
         assertThat(hosts.all())
                 .extracting(HostedNews::service, HostedNews::host)
-                .containsExactly(tuple(web, identity(model.view(), "server").id().value()));
+                .containsExactly(
+                        tuple(web, identity(model.view(), "server").id().value()));
         assertThat(circuits.all()).extracting(circuit -> circuit.service()).containsExactly(web);
     }
 

@@ -47,19 +47,6 @@ public record VersionInfo(String version, String revision, String buildDate, Str
         return text.substring(text.indexOf('|') + 1).startsWith(OWN_REVISION);
     }
 
-    /**
-     * Whether a {@link #release} is of our software, and {@code minimum} or newer. A build without a number counts as newest.
-     *
-     * @param minimum e.g. {@code 0.2.0}
-     */
-    public static boolean isOwnRelease(String release, String minimum) {
-        if (!release.startsWith(OWN_REVISION)) {
-            return false;
-        }
-        String own = release.substring(OWN_REVISION.length());
-        return !own.matches("\\d+(\\.\\d+)*(-.*)?") || Arrays.compare(numbers(own), numbers(minimum)) >= 0;
-    }
-
     private static int[] numbers(String version) {
         String bare = version.startsWith("v") ? version.substring(1) : version;
         int dash = bare.indexOf('-');

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fleet;
 
-import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.WireName;
 
 /**
  * A controller tells the others about its part in the fleet's cluster.

@@ -1,16 +1,14 @@
 package io.zitipekko.actors.controller.cluster;
 
-import org.apache.pekko.serialization.SerializationExtension;
-import org.apache.pekko.serialization.Serialization;
-import java.util.zip.GZIPOutputStream;
-import java.io.IOException;
-import java.io.ByteArrayOutputStream;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.zip.GZIPOutputStream;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorRef;
@@ -22,6 +20,8 @@ import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.remote.RemoteScope;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,7 +82,8 @@ class RemoteDeploymentTest {
             out.write(new byte[9 << 20]);
         }
         // Jackson's serializer checks the class before it decompresses.
-        Config allowed = ConfigFactory.parseString("pekko.serialization.jackson.jackson-json.allowed-class-prefix = [java.lang.String]");
+        Config allowed = ConfigFactory.parseString(
+                "pekko.serialization.jackson.jackson-json.allowed-class-prefix = [java.lang.String]");
         ActorSystem host = ActorSystem.create("host", allowed.withFallback(config(settings)));
         try {
             Serialization serialization = SerializationExtension.get(host);
@@ -91,7 +92,8 @@ class RemoteDeploymentTest {
             byte[] bytes = small.toByteArray();
 
             // W is the manifest of a cluster's welcome.
-            assertThatThrownBy(() -> serialization.deserialize(bytes, cluster, "W").get())
+            assertThatThrownBy(
+                            () -> serialization.deserialize(bytes, cluster, "W").get())
                     .hasMessageContaining("max-decompressed-size");
             assertThatThrownBy(() -> serialization
                             .deserialize(bytes, ids.getInt("jackson-json"), "java.lang.String")

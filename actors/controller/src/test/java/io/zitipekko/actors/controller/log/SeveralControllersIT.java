@@ -1,6 +1,5 @@
 package io.zitipekko.actors.controller.log;
 
-import io.zitipekko.actors.controller.cluster.WireName;
 import static io.zitipekko.actors.model.Samples.identity;
 import static io.zitipekko.actors.model.Samples.proposal;
 import static io.zitipekko.actors.model.Samples.put;
@@ -12,6 +11,7 @@ import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.cluster.FormerControllers;
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.log.ModelLogSettings.Member;
 import io.zitipekko.actors.controller.log.folder.StoreFolder;
 import io.zitipekko.actors.controller.log.ratis.SoleMember;

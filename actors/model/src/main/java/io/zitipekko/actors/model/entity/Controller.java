@@ -2,7 +2,7 @@ package io.zitipekko.actors.model.entity;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.model.id.ControllerId;
-import io.zitipekko.transport.channel.message.VersionInfo;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.Map;
  * @param apiAddresses the addresses of each API, e.g. {@code edge-client}. The first one is preferred
  * @param certificates the certificates whose keys verify its tokens. The first one signs; the others signed tokens that
  *     may still be valid
- * @param version the version of its software, e.g. {@code ziti-pekko-0.1.0}. The first releases name OpenZiti's version
+ * @param version the version of its software, with its {@link CapabilityLevel}. Builds before 0.1.0 name OpenZiti's version
  * @param preferredLeader whether it leads the log when it can
  */
 @RecordBuilder
@@ -53,9 +53,9 @@ public record Controller(
      */
     public record SigningCertificate(Fingerprint fingerprint, String pem) {}
 
-    /** Whether the controller has this release of our software or a later one, e.g. {@code 0.2.0}. */
-    public boolean hasRelease(String release) {
-        return VersionInfo.isOwnRelease(version, release);
+    /** Whether the controller has this level or a higher one. */
+    public boolean has(CapabilityLevel level) {
+        return level.isReachedBy(version);
     }
 
     /** Whether {@code other} has the same fields except {@code meta}. */

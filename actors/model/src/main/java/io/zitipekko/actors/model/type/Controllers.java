@@ -1,9 +1,11 @@
 package io.zitipekko.actors.model.type;
 
+import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.id.ControllerId;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -30,6 +32,13 @@ public final class Controllers {
             .build();
 
     private Controllers() {}
+
+    /** Whether a controller has said that it has this level. False for one that has no entry yet. */
+    public static boolean has(Entities entities, String nodeId, CapabilityLevel level) {
+        return entities.get(TYPE, new ControllerId(nodeId))
+                .filter(controller -> controller.has(level))
+                .isPresent();
+    }
 
     /** All controllers and routers read these certificates. An unreadable one would stop the model's way to routers. */
     private static void check(Controller.SigningCertificate certificate) {

@@ -4,25 +4,27 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.Comparator;
 
 /** Keeps entities of a new type away from controllers that do not know it, because these would stop taking part. */
 final class NewTypes {
     private NewTypes() {}
 
-    /** @throws ModelException if a controller has a release without this type */
+    /** @throws ModelException if a controller has a level without this type */
     static void check(EntityType<?> type, Entities entities) {
-        if (type.since().isEmpty()) {
+        if (type.since() == CapabilityLevel.BASE) {
             return;
         }
         entities.all(Controllers.TYPE).stream()
-                .filter(controller -> !controller.hasRelease(type.since()))
+                .filter(controller -> !controller.has(type.since()))
                 .min(Comparator.comparing(controller -> controller.id().value()))
                 .ifPresent(old -> {
                     throw new ModelException(
                             ModelException.Kind.INVALID,
                             "controller '" + old.id() + "' has version " + old.version() + ", which does not know "
-                                    + type + ": upgrade it first (expected: " + type.since() + " or later)");
+                                    + type + ": upgrade it first (expected: capability level "
+                                    + type.since().number() + " or higher)");
                 });
     }
 }

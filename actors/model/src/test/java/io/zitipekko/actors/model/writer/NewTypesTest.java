@@ -1,5 +1,6 @@
 package io.zitipekko.actors.model.writer;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,12 +11,14 @@ import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.actors.model.view.EntityTables;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import org.junit.jupiter.api.Test;
 
 class NewTypesTest {
     private static final EntityType<Service> NEW = EntityType.named("things", Service.class, ServiceId::new)
-            .since("0.2.0")
+            .since(CapabilityLevel.NUMBERED)
             .build();
 
     private static EntityTables with(String... versions) {
@@ -31,15 +34,43 @@ class NewTypesTest {
 
     @Test
     void aNewTypeWaitsUntilEachControllerKnowsIt() {
-        assertThatThrownBy(() -> NewTypes.check(NEW, with("ziti-pekko-0.2.0", "ziti-pekko-0.1.9")))
+        assertThatThrownBy(() -> NewTypes.check(NEW, with("ziti-pekko-0.2.0+cap2", "ziti-pekko-0.1.9")))
                 .isInstanceOf(ModelException.class)
                 .hasMessageContaining("'ziti-pekko-0.1.9'")
-                .hasMessageContaining("upgrade it first (expected: 0.2.0 or later)");
+                .hasMessageContaining("upgrade it first (expected: capability level 2 or higher)");
         assertThatThrownBy(() -> NewTypes.check(NEW, with("v2.1.0")))
                 .as("the first releases name OpenZiti's version")
                 .isInstanceOf(ModelException.class);
-        assertThatCode(() ->
-                        NewTypes.check(NEW, with("ziti-pekko-0.2.0", "ziti-pekko-0.10.1", "ziti-pekko-development")))
+        assertThatCode(() -> NewTypes.check(
+                        NEW,
+                        with(
+                                "ziti-pekko-0.2.0-g1a2b3c4d+cap2",
+                                "ziti-pekko-0.10.1+cap11",
+                                CapabilityLevel.CURRENT.appendTo("ziti-pekko-development"))))
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void onlyTheToldNumberCounts() {
+        EntityTables entities = with("ziti-pekko-0.1.0", "ziti-pekko-9.0.0", "ziti-pekko-0.2.0+cap2");
+
+        assertThat(Controllers.has(entities, "ziti-pekko-0.1.0", CapabilityLevel.BASE))
+                .isTrue();
+        assertThat(Controllers.has(entities, "ziti-pekko-0.1.0", CapabilityLevel.NUMBERED))
+                .isFalse();
+        assertThat(Controllers.has(entities, "ziti-pekko-9.0.0", CapabilityLevel.NUMBERED))
+                .isFalse();
+        assertThat(Controllers.has(entities, "ziti-pekko-0.2.0+cap2", CapabilityLevel.NUMBERED))
+                .isTrue();
+        assertThat(Controllers.has(entities, "without-entry", CapabilityLevel.NUMBERED))
+                .isFalse();
+    }
+
+    /** Release 0.1.0 knows 24 types. It stops taking part when its log has another one. */
+    @Test
+    void eachLaterTypeNamesItsLevel() {
+        assertThat(EntityTypes.all())
+                .filteredOn(type -> type.since() == CapabilityLevel.BASE)
+                .hasSize(24);
     }
 }

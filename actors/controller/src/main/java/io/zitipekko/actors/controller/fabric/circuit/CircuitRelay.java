@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
-import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.fabric.FabricState;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.xgress.CircuitId;

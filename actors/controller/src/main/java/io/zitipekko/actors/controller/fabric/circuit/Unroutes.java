@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
-import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouters;
 import io.zitipekko.actors.controller.fabric.peer.OtherControllers;

@@ -1,12 +1,14 @@
 package io.zitipekko.actors.controller.fabric.control;
 
-import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.fabric.FabricState;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
@@ -97,10 +99,12 @@ public final class RouterRelay {
         return new IllegalStateException("router '" + router + "' is not connected");
     }
 
-    /** Controllers of earlier releases ignore questions. */
-    private static IllegalStateException silent(RouterId router, String controller) {
+    /** A controller of the lowest level may ignore questions. */
+    private IllegalStateException silent(RouterId router, String controller) {
+        boolean relays = Controllers.has(state.model().view(), controller, CapabilityLevel.NUMBERED);
         return new IllegalStateException("router '" + router + "' gave no answer through controller '" + controller
-                + "': the router may not know the request, or that controller has an older version");
+                + "': the router may not know the request"
+                + (relays ? "" : ", or that controller has an older version"));
     }
 
     private void passOn(String from, Question question) {

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
-import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.fabric.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitNews;
 import io.zitipekko.actors.controller.fabric.link.LinkSettings;

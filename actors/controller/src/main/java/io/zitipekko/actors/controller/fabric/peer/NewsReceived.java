@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
-import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.WireName;
 
 /**
  * Says that parts of an answer to {@link NewsWanted} have arrived, so that the next ones follow.

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
-import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.WireName;
 
 /**
  * Asks another controller for everything that it knows of the fabric.

@@ -10,6 +10,8 @@ import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators.Announced;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -173,8 +175,8 @@ final class OwnNews {
                     .toNews(start, ++number, state.model().view().index()));
         }
         Map.copyOf(answers).forEach((to, answer) -> {
-            if (!answer.confirmed()) {
-                // Controllers of earlier releases confirm nothing.
+            // A controller of the lowest level may never confirm a part.
+            if (!answer.confirmed() && !Controllers.has(state.model().view(), to, CapabilityLevel.NUMBERED)) {
                 send(to, answer, answer.sent());
             }
         });

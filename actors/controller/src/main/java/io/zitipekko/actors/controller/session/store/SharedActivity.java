@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.session.store;
 
-import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
+import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.type.ApiSessions;

@@ -1,0 +1,45 @@
+package io.zitipekko.transport.channel.message;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a controller or router of this project can do, as one number. Each level includes all lower ones. Add a level with
+ * each change that a peer must know of, such as a new message or entity type, and never renumber one.
+ *
+ * <p>A node tells its number at the end of its {@link VersionInfo#revision}, as in {@code ziti-pekko-0.2.0+cap2}. That text
+ * is in each hello and in each controller's entry in the model, and release 0.1.0 passes it on unchanged.
+ */
+public enum CapabilityLevel {
+    /** Release 0.1.0 and the builds before it. They tell no number, so only what all of them do is certain. */
+    BASE(1),
+    /** Release 0.2.0 tells its number. A controller confirms each part of another's state, and relays requests to routers. */
+    NUMBERED(2);
+
+    /** The level of this build. */
+    public static final CapabilityLevel CURRENT = values()[values().length - 1];
+
+    private static final String MARK = "+cap";
+    private static final Pattern TOLD = Pattern.compile(Pattern.quote(MARK) + "(\\d{1,9})$");
+
+    private final int number;
+
+    CapabilityLevel(int number) {
+        this.number = number;
+    }
+
+    public int number() {
+        return number;
+    }
+
+    /** The revision of a node that has this level. */
+    public String appendTo(String revision) {
+        return revision + MARK + number;
+    }
+
+    /** Whether the node with this revision has this level or a higher one, which this build may not know. */
+    public boolean isReachedBy(String revision) {
+        Matcher told = TOLD.matcher(revision);
+        return (told.find() ? Integer.parseInt(told.group(1)) : BASE.number) >= number;
+    }
+}
