@@ -64,6 +64,9 @@
     <antlr.version>4.13.2</antlr.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <spring.boot.version>3.5.16</spring.boot.version>
+    <spring.boot4.version>4.2.0</spring.boot4.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <okhttp.version>5.5.1</okhttp.version>
     <okio.version>3.18.1</okio.version>
     <micrometer.version>1.15.12</micrometer.version>
@@ -126,6 +129,8 @@
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-serialization-jackson_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-slf4j_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>${opentelemetry.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><version>${opentelemetry.proto.version}</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-http_${scala.binary}</artifactId><version>${pekko.http.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-http-core_${scala.binary}</artifactId><version>${pekko.http.version}</version></dependency>
@@ -146,6 +151,7 @@
       <dependency><groupId>com.goterl</groupId><artifactId>lazysodium-java</artifactId><version>${lazysodium.version}</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>${jctools.version}</version></dependency>

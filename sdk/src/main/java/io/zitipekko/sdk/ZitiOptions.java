@@ -1,8 +1,10 @@
 package io.zitipekko.sdk;
 
+import io.opentelemetry.api.OpenTelemetry;
 import io.zitipekko.sdk.login.LoginOptions;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Time-outs and pauses of a {@link ZitiContext}, its kind of log-in, and whether it renews certificates. The default
@@ -18,6 +20,7 @@ import java.time.Duration;
  * @param login kind of log-in, and sources of one-time passwords and further tokens
  * @param renewal whether the SDK renews the certificate of an identity file, and writes new controllers into it. A renewal
  *     makes all other copies of the file invalid
+ * @param openTelemetry records the spans of dials; without it, the global instance does, if there is one
  */
 public record ZitiOptions(
         Duration httpTimeout,
@@ -28,7 +31,8 @@ public record ZitiOptions(
         Duration retryMax,
         Clock clock,
         LoginOptions login,
-        boolean renewal) {
+        boolean renewal,
+        Optional<OpenTelemetry> openTelemetry) {
     /** The default times, the system's clock and {@link LoginOptions#DEFAULTS}. */
     public static final ZitiOptions DEFAULTS = new ZitiOptions(
             Duration.ofSeconds(30),
@@ -82,22 +86,88 @@ public record ZitiOptions(
         this(httpTimeout, connectTimeout, probeInterval, probeTimeout, retryMin, retryMax, clock, login, true);
     }
 
+    /** Options with the global instance of OpenTelemetry. */
+    public ZitiOptions(
+            Duration httpTimeout,
+            Duration connectTimeout,
+            Duration probeInterval,
+            Duration probeTimeout,
+            Duration retryMin,
+            Duration retryMax,
+            Clock clock,
+            LoginOptions login,
+            boolean renewal) {
+        this(
+                httpTimeout,
+                connectTimeout,
+                probeInterval,
+                probeTimeout,
+                retryMin,
+                retryMax,
+                clock,
+                login,
+                renewal,
+                Optional.empty());
+    }
+
     /** A copy with another clock. */
     public ZitiOptions withClock(Clock other) {
         return new ZitiOptions(
-                httpTimeout, connectTimeout, probeInterval, probeTimeout, retryMin, retryMax, other, login, renewal);
+                httpTimeout,
+                connectTimeout,
+                probeInterval,
+                probeTimeout,
+                retryMin,
+                retryMax,
+                other,
+                login,
+                renewal,
+                openTelemetry);
     }
 
     /** A copy with other options for the log-in. */
     public ZitiOptions withLogin(LoginOptions other) {
         return new ZitiOptions(
-                httpTimeout, connectTimeout, probeInterval, probeTimeout, retryMin, retryMax, clock, other, renewal);
+                httpTimeout,
+                connectTimeout,
+                probeInterval,
+                probeTimeout,
+                retryMin,
+                retryMax,
+                clock,
+                other,
+                renewal,
+                openTelemetry);
     }
 
     /** A copy that renews the certificate of an identity file, or leaves it as it is. */
     public ZitiOptions withRenewal(boolean wanted) {
         return new ZitiOptions(
-                httpTimeout, connectTimeout, probeInterval, probeTimeout, retryMin, retryMax, clock, login, wanted);
+                httpTimeout,
+                connectTimeout,
+                probeInterval,
+                probeTimeout,
+                retryMin,
+                retryMax,
+                clock,
+                login,
+                wanted,
+                openTelemetry);
+    }
+
+    /** A copy that records the spans of dials with this instance. */
+    public ZitiOptions withOpenTelemetry(OpenTelemetry instance) {
+        return new ZitiOptions(
+                httpTimeout,
+                connectTimeout,
+                probeInterval,
+                probeTimeout,
+                retryMin,
+                retryMax,
+                clock,
+                login,
+                renewal,
+                Optional.of(instance));
     }
 
     /** @throws IllegalArgumentException when {@code retryMin} is not positive or exceeds {@code retryMax} */

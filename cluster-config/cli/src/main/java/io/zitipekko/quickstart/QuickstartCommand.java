@@ -11,6 +11,7 @@ import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.node.controller.StoreCopy;
+import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.text.Explanation;
@@ -33,7 +34,6 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -170,8 +170,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             return thread;
         });
         CompletableFuture<ActorSystem<Void>> starting = CompletableFuture.supplyAsync(
-                () -> ActorSystem.create(Behaviors.empty(), "applications", LocalSystem.config("ziti-router-node")),
-                besides);
+                () -> TracedSystem.ofApplication("applications", LocalSystem.config("ziti-router-node")), besides);
         try {
             boolean again = files.exists();
             out.println("ziti-pekko quickstart in " + files.folder() + (again ? " (found again)" : ""));

@@ -5,6 +5,7 @@ import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
@@ -22,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.slf4j.Logger;
@@ -56,10 +56,8 @@ public final class MiniOverlay implements AutoCloseable {
     private final Map<String, String> policies = new ConcurrentHashMap<>();
     private final Map<String, String> services = new ConcurrentHashMap<>();
     private final List<ZitiContext> contexts = new ArrayList<>();
-    private final ActorSystem<Void> applications = ActorSystem.create(
-            Behaviors.empty(),
-            "applications",
-            ConfigFactory.load(ConfigFactory.parseResourcesAnySyntax("ziti-router-node")));
+    private final ActorSystem<Void> applications = TracedSystem.ofApplication(
+            "applications", ConfigFactory.load(ConfigFactory.parseResourcesAnySyntax("ziti-router-node")));
 
     private final List<Relay> relays = new ArrayList<>();
 

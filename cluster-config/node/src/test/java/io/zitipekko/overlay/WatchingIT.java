@@ -5,19 +5,17 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.sun.net.httpserver.HttpServer;
+import io.opentelemetry.proto.trace.v1.Status.StatusCode;
 import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.node.PinnedHttp;
+import io.zitipekko.overlay.TestCollector.Received;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,10 +40,10 @@ import org.junit.jupiter.api.Test;
 final class WatchingIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String COLLECTOR = "otel.exporter.otlp.endpoint";
+    private static final String EXPORT_DELAY = "otel.bsp.schedule.delay";
     private static final int BYTES = 100_000;
 
-    private static final List<JsonNode> SPANS = new CopyOnWriteArrayList<>();
-    private static HttpServer collector;
+    private static TestCollector collector;
     private static int routerWeb;
     private static Path events;
     private static MiniOverlay overlay;
@@ -54,18 +51,9 @@ final class WatchingIT {
 
     @BeforeAll
     static void dialOnce() throws IOException {
-        collector = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        collector.createContext("/v1/traces", call -> {
-            JsonNode body = JSON.readTree(call.getRequestBody());
-            JsonNode resource = body.at("/resourceSpans/0/resource/attributes/1/value/stringValue");
-            body.at("/resourceSpans/0/scopeSpans/0/spans")
-                    .forEach(span -> SPANS.add(((ObjectNode) span).put("service", resource.asText())));
-            call.sendResponseHeaders(200, -1);
-            call.close();
-        });
-        collector.start();
-        System.setProperty(
-                COLLECTOR, "http://127.0.0.1:" + collector.getAddress().getPort());
+        collector = new TestCollector();
+        System.setProperty(COLLECTOR, collector.endpoint());
+        System.setProperty(EXPORT_DELAY, "100");
         overlay = MiniOverlay.start(WatchingIT::watched);
         overlay.hostEcho();
         try (OverlayCircuit circuit = overlay.open(overlay.connect(overlay.client("client")), MiniOverlay.ECHO)) {
@@ -114,10 +102,11 @@ final class WatchingIT {
     @AfterAll
     static void stop() {
         System.clearProperty(COLLECTOR);
+        System.clearProperty(EXPORT_DELAY);
         if (overlay != null) {
             overlay.close();
         }
-        collector.stop(0);
+        collector.close();
     }
 
     private static String get(String base, String path, int status) {
@@ -140,21 +129,24 @@ final class WatchingIT {
     @Test
     void theDialIsOneTraceThroughAllNodes() {
         List<String> steps = List.of("dial", "connect", "create circuit", "dial host", "accept");
-        await().atMost(MiniOverlay.PATIENCE).until(() -> SPANS.size() >= steps.size());
+        await().atMost(MiniOverlay.PATIENCE).until(() -> collector.received().size() >= steps.size());
 
-        Map<String, JsonNode> byName = new HashMap<>();
-        SPANS.forEach(span -> byName.put(span.path("name").asText(), span));
+        List<Received> spans = collector.received();
+        Map<String, Received> byName = new HashMap<>();
+        spans.forEach(got -> byName.put(got.span().getName(), got));
 
         assertThat(byName.keySet()).containsExactlyInAnyOrderElementsOf(steps);
-        assertThat(SPANS.stream().map(span -> span.path("traceId").asText()))
-                .containsOnly(SPANS.get(0).path("traceId").asText());
+        assertThat(spans.stream().map(got -> got.span().getTraceId()).distinct())
+                .hasSize(1);
         for (int i = 1; i < steps.size(); i++) {
-            assertThat(byName.get(steps.get(i)).path("parentSpanId").asText())
+            assertThat(byName.get(steps.get(i)).span().getParentSpanId())
                     .as("parent of '%s'", steps.get(i))
-                    .isEqualTo(byName.get(steps.get(i - 1)).path("spanId").asText());
+                    .isEqualTo(byName.get(steps.get(i - 1)).span().getSpanId());
         }
-        assertThat(byName.get("create circuit").path("service").asText()).isEqualTo("ziti-controller");
-        assertThat(SPANS).allMatch(span -> !span.has("status"));
+        assertThat(steps.stream().map(step -> byName.get(step).resource().get("service.name")))
+                .containsExactly(
+                        "ziti-application", "ziti-router", "ziti-controller", "ziti-router", "ziti-application");
+        assertThat(spans).allMatch(got -> got.span().getStatus().getCode() == StatusCode.STATUS_CODE_UNSET);
     }
 
     @Test

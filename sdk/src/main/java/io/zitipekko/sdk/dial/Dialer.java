@@ -1,5 +1,7 @@
 package io.zitipekko.sdk.dial;
 
+import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiException;
@@ -27,7 +29,6 @@ import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.secret.KeyExchange;
 import io.zitipekko.transport.trace.Span;
 import io.zitipekko.transport.trace.TraceHeader;
-import io.zitipekko.transport.trace.Tracer;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
 import java.security.SecureRandom;
@@ -233,7 +234,7 @@ public final class Dialer {
                         .isPresent();
     }
 
-    private static CompletionStage<Dialed> connect(Way way, ServiceDetail service, DialOptions options) {
+    private CompletionStage<Dialed> connect(Way way, ServiceDetail service, DialOptions options) {
         EdgeChannel channel = way.channel();
         String what = "dial of service '" + service.name() + "' by router '" + channel.router() + "'";
         KeyExchange keys = service.encryptionRequired() ? KeyExchange.generate() : null;
@@ -241,8 +242,8 @@ public final class Dialer {
                 channel,
                 id,
                 "connection to service '" + service.name() + "' through router '" + channel.router() + "'"));
-        Span span = Tracer.ofApplication()
-                .start("dial", Span.Kind.CLIENT, Optional.empty())
+        Span span = channels.tracer()
+                .start("dial", SpanKind.CLIENT, SpanContext.getInvalid())
                 .with("ziti.service", service.name());
         Message connect = connectMessage(connection.id(), way, service, options, keys, span);
         return channel.request(connect, options.timeout()).handle((reply, failure) -> {

@@ -12,6 +12,7 @@ import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.trace.Tracer;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Duration;
 import java.util.Comparator;
@@ -59,6 +60,7 @@ public final class EdgeChannels {
 
     private final ActorSystem system;
     private final ZitiOptions options;
+    private final Tracer tracer;
     private final ConcurrentHashMap<Key, CompletableFuture<EdgeChannel>> channels = new ConcurrentHashMap<>();
     private final Cancellable probes;
     private final ScheduledExecutorService circuitTime = CircuitTimer.thread("ziti-sdk-circuit-time");
@@ -75,9 +77,15 @@ public final class EdgeChannels {
     public EdgeChannels(ActorSystem system, ZitiOptions options) {
         this.system = system;
         this.options = options;
+        this.tracer = Tracer.ofApplication(system, options.openTelemetry());
         this.probes = system.scheduler()
                 .scheduleWithFixedDelay(
                         options.probeInterval(), options.probeInterval(), this::probeAll, system.dispatcher());
+    }
+
+    /** Records the dials over these channels, in both directions. */
+    public Tracer tracer() {
+        return tracer;
     }
 
     private void probeAll() {

@@ -168,7 +168,7 @@ public final class IncomingConnections
                     dial.channel().refuseDial(dial.message(), "the application did not accept in time");
                     continue;
                 }
-                IncomingConnection incoming = incoming(new OpenDial(dial, hosting.keys()));
+                IncomingConnection incoming = incoming(new OpenDial(dial, hosting.keys(), channels.tracer()));
                 if (incoming != null) {
                     push(out, incoming);
                 }

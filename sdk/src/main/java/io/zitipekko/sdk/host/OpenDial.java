@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.host;
 
+import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.edge.CircuitConnection;
 import io.zitipekko.sdk.edge.ConnId;
@@ -36,11 +37,11 @@ final class OpenDial {
     private volatile @Nullable EdgeConnection connection;
 
     /** @param keys keys of the listener, for services that require encryption */
-    OpenDial(DialRequest dial, HostKeys keys) {
+    OpenDial(DialRequest dial, HostKeys keys, Tracer tracer) {
         this.dial = dial;
         this.keys = keys;
-        this.span = Tracer.ofApplication()
-                .start("accept", Span.Kind.SERVER, TraceHeader.of(dial.message().headers()))
+        this.span = tracer.start(
+                        "accept", SpanKind.SERVER, TraceHeader.of(dial.message().headers()))
                 .with("ziti.service", dial.service());
     }
 

@@ -4,11 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.opentelemetry.api.GlobalOpenTelemetry;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.TracerProvider;
+import io.opentelemetry.context.propagation.ContextPropagators;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.trace.Tracer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -31,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import javax.net.SocketFactory;
 import javax.net.ssl.KeyManagerFactory;
@@ -51,7 +59,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the SDK takes from the whole JVM: its TLS context, its proxy and its authenticator. */
+/** What the SDK takes from the whole JVM: its TLS context, its proxy, its authenticator and its OpenTelemetry. */
 @Isolated
 final class JvmDefaultsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -174,6 +182,32 @@ final class JvmDefaultsTest {
                         .hasMessageContaining("other.example not verified");
             }
         }
+    }
+
+    @Test
+    void anApplicationMayRegisterItsOpenTelemetryAfterItsFirstDial() {
+        Tracer tracer = Tracer.ofApplication(SYSTEM, Optional.empty());
+        AtomicInteger uses = new AtomicInteger();
+        try {
+            tracer.start("dial", SpanKind.CLIENT, SpanContext.getInvalid()).end();
+            GlobalOpenTelemetry.set(new OpenTelemetry() {
+                @Override
+                public TracerProvider getTracerProvider() {
+                    uses.incrementAndGet();
+                    return TracerProvider.noop();
+                }
+
+                @Override
+                public ContextPropagators getPropagators() {
+                    return ContextPropagators.noop();
+                }
+            });
+            tracer.start("dial", SpanKind.CLIENT, SpanContext.getInvalid()).end();
+        } finally {
+            GlobalOpenTelemetry.resetForTest();
+        }
+
+        assertThat(uses).hasPositiveValue();
     }
 
     private static HttpRequest get(String host, ServerSocket server) {

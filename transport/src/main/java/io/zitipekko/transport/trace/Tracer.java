@@ -1,111 +1,66 @@
 package io.zitipekko.transport.trace;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
+import io.opentelemetry.api.GlobalOpenTelemetry;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.context.Context;
+import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.setup.Setup;
 
-/**
- * Records the spans of one node and sends them to a collector of OpenTelemetry. Off unless the environment names a
- * collector (see {@link Collector}). A node that records nothing passes on the contexts of others. Callers never wait:
- * a thread sends the spans a moment later, and spans that find no room in the queue are lost. Thread-safe.
- */
-public final class Tracer {
-    /** Records nothing. */
-    public static final Tracer OFF = new Tracer(null, "", "");
+/** Starts the spans of one node or application. A node gets it in the setup of its actor system. Thread-safe. */
+public final class Tracer extends Setup {
+    /** Records nothing, and passes on the contexts of others. */
+    public static final Tracer OFF = new Tracer(OpenTelemetry::noop);
 
-    private static final int QUEUED = 4096;
-    private static final int AT_ONCE = 512;
-    /** Each sending has a thread of its own, because the collector may be slow and an idle node needs none. */
-    private static final Executor SOON = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, task -> {
-        Thread sender = new Thread(task, "traces");
-        sender.setDaemon(true);
-        sender.start();
-    });
+    private final Supplier<OpenTelemetry> telemetry;
 
-    private static volatile Tracer application = OFF;
+    private Tracer(Supplier<OpenTelemetry> telemetry) {
+        this.telemetry = telemetry;
+    }
 
-    private final @Nullable Collector collector;
-    private final OtlpJson json;
-    private final BlockingQueue<Span> queue;
-    private final AtomicBoolean sending = new AtomicBoolean();
+    public static Tracer of(OpenTelemetry telemetry) {
+        return new Tracer(() -> telemetry);
+    }
 
-    private Tracer(@Nullable Collector collector, String service, String nodeId) {
-        this.collector = collector;
-        this.json = new OtlpJson(service, nodeId);
-        this.queue = new ArrayBlockingQueue<>(collector == null ? 1 : QUEUED);
+    public static Tracer ofNode(ClassicActorSystemProvider system) {
+        return inSetupOf(system).orElse(OFF);
+    }
+
+    /** The first that exists: the application's own instance, that of its actor system, or the global one. */
+    public static Tracer ofApplication(ClassicActorSystemProvider system, Optional<OpenTelemetry> own) {
+        return own.map(Tracer::of).or(() -> inSetupOf(system)).orElseGet(Tracer::global);
+    }
+
+    private static Optional<Tracer> inSetupOf(ClassicActorSystemProvider system) {
+        return system.classicSystem().settings().setup().get(Tracer.class);
     }
 
     /**
-     * The tracer of a node, as the environment asks for it.
-     *
-     * @param service kind of the node, e.g. {@code ziti-router}, unless the environment names the service
-     * @param nodeId id of the node
+     * Without a global instance, {@link GlobalOpenTelemetry#get} installs one for good, and an application that registers
+     * its own afterwards fails. So it is called only if the user has asked for that.
      */
-    public static Tracer ofEnvironment(String service, String nodeId) {
-        return Collector.ofEnvironment()
-                .map(collector -> new Tracer(collector, Collector.serviceName().orElse(service), nodeId))
-                .orElse(OFF);
+    private static Tracer global() {
+        if (Boolean.parseBoolean(System.getProperty(
+                "otel.java.global-autoconfigure.enabled", System.getenv("OTEL_JAVA_GLOBAL_AUTOCONFIGURE_ENABLED")))) {
+            return of(GlobalOpenTelemetry.get());
+        }
+        boolean canAsk = Arrays.stream(GlobalOpenTelemetry.class.getMethods())
+                .anyMatch(method -> method.getName().equals("getOrNoop"));
+        return canAsk ? new Tracer(GlobalOpenTelemetry::getOrNoop) : OFF;
     }
 
-    /** The tracer that all parts of an application share. Follows changes of the Java properties. */
-    public static Tracer ofApplication() {
-        Optional<Collector> wanted = Collector.ofEnvironment();
-        Tracer known = application;
-        if (wanted.isEmpty()) {
-            return OFF;
-        }
-        if (!wanted.get().equals(known.collector)) {
-            known = new Tracer(wanted.get(), Collector.serviceName().orElse("ziti-application"), "");
-            application = known;
-        }
-        return known;
-    }
-
-    /**
-     * Starts a span.
-     *
-     * @param parent context that came with the request; empty begins a new trace
-     */
-    public Span start(String name, Span.Kind kind, Optional<TraceContext> parent) {
-        boolean recorded =
-                collector != null && parent.map(TraceContext::sampled).orElse(true);
-        if (!recorded) {
-            return new Span(null, name, kind, parent, parent, 0);
-        }
-        TraceContext context = parent.map(TraceContext::next).orElseGet(TraceContext::begin);
-        return new Span(this, name, kind, parent, Optional.of(context), now());
-    }
-
-    private static long now() {
-        Instant now = Instant.now();
-        return now.getEpochSecond() * 1_000_000_000L + now.getNano();
-    }
-
-    void ended(Span span) {
-        span.endNanos = now();
-        if (queue.offer(span) && sending.compareAndSet(false, true)) {
-            SOON.execute(this::send);
-        }
-    }
-
-    private void send() {
-        List<Span> batch = new ArrayList<>();
-        while (collector != null && queue.drainTo(batch, AT_ONCE) > 0) {
-            collector.send(json.of(batch));
-            batch.clear();
-        }
-        sending.set(false);
-        // A span may have come after the last look.
-        if (!queue.isEmpty() && sending.compareAndSet(false, true)) {
-            SOON.execute(this::send);
-        }
+    /** @param parent context that came with the request; an invalid one begins a new trace */
+    public Span start(String name, SpanKind kind, SpanContext parent) {
+        return new Span(telemetry
+                .get()
+                .getTracer("ziti-pekko")
+                .spanBuilder(name)
+                .setSpanKind(kind)
+                .setParent(Context.root().with(io.opentelemetry.api.trace.Span.wrap(parent)))
+                .startSpan());
     }
 }

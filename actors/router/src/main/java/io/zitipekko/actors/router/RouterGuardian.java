@@ -200,7 +200,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                 settings.metricsInterval(),
                 start.clock());
         reports = new MetricsReports(metrics, connections);
-        tracer = Tracer.ofEnvironment("ziti-router", settings.id().value());
+        tracer = Tracer.ofNode(context.getSystem());
         ActorRef<Command> self = context.getSelf();
         linkRegistry = context.spawn(
                 LinkRegistry.create(new LinkRegistry.Parts(

@@ -4,6 +4,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.proof.ProofOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.LocalSystem;
+import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Common part of {@code proxy} and {@code host}: a logged-in identity with its own actor system. */
 record Applications(ActorSystem<Void> system, ZitiContext ziti) {
@@ -45,8 +45,7 @@ record Applications(ActorSystem<Void> system, ZitiContext ziti) {
                     + " --device to log in");
         }
         ZitiOptions options = ZitiOptions.DEFAULTS.withLogin(proof.login(url, tls));
-        ActorSystem<Void> system =
-                ActorSystem.create(Behaviors.empty(), "application", LocalSystem.config("ziti-application"));
+        ActorSystem<Void> system = TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));
         try {
             return new Applications(
                     system,

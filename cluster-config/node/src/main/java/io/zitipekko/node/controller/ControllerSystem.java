@@ -20,6 +20,7 @@ import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.MemberDoor;
 import io.zitipekko.node.router.TokenCertificates;
+import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.openziti.UnfinishedImport;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
@@ -128,26 +129,28 @@ final class ControllerSystem {
         if (serving(file) instanceof ReloadingIdentity files) {
             files.onChange(identity -> signingKeys.refresh());
         }
-        ActorSystem<ControllerGuardian.Command> system = ActorSystem.create(
-                ControllerGuardian.create(
-                        file.settings(),
-                        s -> ReplicatedModel.start(
-                                        s,
-                                        logSettings(file, beginning)
-                                                .withSnapshots(
-                                                        snapshots(s.settings().config())),
-                                        former,
-                                        question(s, door, file))
-                                .thenApply(m -> {
-                                    model.complete(m);
-                                    certificates.open();
-                                    return new ControllerGuardian.OpenModel(m, m.cluster());
-                                }),
-                        signingKeys,
-                        clock,
-                        started),
-                "ziti",
-                setup(file, former));
+        ActorSystem<ControllerGuardian.Command> system = new TracedSystem(
+                        "ziti-controller", file.settings().nodeId())
+                .create(
+                        ControllerGuardian.create(
+                                file.settings(),
+                                s -> ReplicatedModel.start(
+                                                s,
+                                                logSettings(file, beginning)
+                                                        .withSnapshots(snapshots(
+                                                                s.settings().config())),
+                                                former,
+                                                question(s, door, file))
+                                        .thenApply(m -> {
+                                            model.complete(m);
+                                            certificates.open();
+                                            return new ControllerGuardian.OpenModel(m, m.cluster());
+                                        }),
+                                signingKeys,
+                                clock,
+                                started),
+                        "ziti",
+                        setup(file, former));
         return started.thenCompose(
                         running -> model.thenApply(log -> new ControllerSystem(system, log, running, file, door)))
                 .exceptionallyCompose(failure -> {

@@ -9,6 +9,7 @@ import io.zitipekko.node.ProductVersion;
 import io.zitipekko.node.agent.ProcessInfo;
 import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.controller.EndpointsFile;
+import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.identity.ReloadingIdentity;
@@ -53,21 +54,23 @@ public final class RouterNode {
                 ? RouterCertificateFiles.open(files)
                 : CertificateFiles.NONE;
         CompletableFuture<RouterGuardian.Running> started = new CompletableFuture<>();
-        ActorSystem<RouterGuardian.Command> system = ActorSystem.create(
-                RouterGuardian.create(
-                        new RouterGuardian.Start(
-                                settings,
-                                controllers,
-                                addresses -> CompletableFuture.runAsync(() -> endpoints.write(addresses))
-                                        .exceptionally(failure -> {
-                                            LOG.warn("{}", Explanation.of(failure));
-                                            return null;
-                                        }),
-                                certificates,
-                                clock),
-                        started),
-                "ziti-router",
-                setup(settings));
+        ActorSystem<RouterGuardian.Command> system = new TracedSystem(
+                        "ziti-router", settings.id().value())
+                .create(
+                        RouterGuardian.create(
+                                new RouterGuardian.Start(
+                                        settings,
+                                        controllers,
+                                        addresses -> CompletableFuture.runAsync(() -> endpoints.write(addresses))
+                                                .exceptionally(failure -> {
+                                                    LOG.warn("{}", Explanation.of(failure));
+                                                    return null;
+                                                }),
+                                        certificates,
+                                        clock),
+                                started),
+                        "ziti-router",
+                        setup(settings));
         system.getWhenTerminated()
                 .whenComplete((done, failure) -> ReloadingIdentity.close(List.of(settings.identity())));
         return started.thenCompose(running -> RouterWeb.start(system, settings, running, clock)

@@ -32,6 +32,7 @@ import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.token.SigningKeys;
+import io.zitipekko.transport.trace.Tracer;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -69,7 +70,8 @@ public record Fabric(
             EventBus events,
             InstantSource clock,
             LongSupplier nanos) {
-        FabricState state = new FabricState(settings, model, cluster, events, clock);
+        FabricState state =
+                new FabricState(settings, model, cluster, events, clock, Tracer.ofNode(context.getSystem()));
         CircuitRelay relay = new CircuitRelay(state, cluster);
         RouterRelay routerRelay = new RouterRelay(state, cluster);
         Invitation invitation = new Invitation();

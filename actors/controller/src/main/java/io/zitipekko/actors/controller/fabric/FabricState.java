@@ -48,7 +48,12 @@ public final class FabricState {
     private final Tracer tracer;
 
     public FabricState(
-            ControllerSettings settings, Model model, ControllerCluster cluster, EventBus events, InstantSource clock) {
+            ControllerSettings settings,
+            Model model,
+            ControllerCluster cluster,
+            EventBus events,
+            InstantSource clock,
+            Tracer tracer) {
         this.settings = settings;
         this.model = model;
         this.cluster = cluster;
@@ -57,7 +62,7 @@ public final class FabricState {
         this.linkSettings = new LinkSettings(clock);
         this.others = new OtherControllers(cluster);
         this.unroutes = new Unroutes(routers, circuits, others, cluster, clock);
-        this.tracer = Tracer.ofEnvironment("ziti-controller", settings.nodeId());
+        this.tracer = tracer;
         DialCosts costs = new DialCosts(clock);
         this.terminators = new TerminatorDirectory(
                 model, new SoftTerminators(model, events, clock, costs), costs, new QuiescedRouters(clock));

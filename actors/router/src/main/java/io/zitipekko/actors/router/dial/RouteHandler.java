@@ -1,6 +1,7 @@
 package io.zitipekko.actors.router.dial;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.forwarder.Forward;
 import io.zitipekko.actors.router.forwarder.Forwarder;
@@ -175,7 +176,7 @@ public final class RouteHandler {
         Map<Integer, byte[]> peerData = new HashMap<>();
         egress.getPeerDataMap().forEach((id, value) -> peerData.put(id, value.toByteArray()));
         PeerData received = PeerData.ofBytes(peerData);
-        Span span = tracer.start("dial host", Span.Kind.SERVER, TraceHeader.of(received))
+        Span span = tracer.start("dial host", SpanKind.SERVER, TraceHeader.of(received))
                 .with("ziti.circuit", circuit.value());
         try {
             return dialer.dial(new EgressDial(

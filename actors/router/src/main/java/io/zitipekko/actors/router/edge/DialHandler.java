@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.edge;
 
+import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
@@ -139,7 +140,7 @@ final class DialHandler {
     private Dial begun(EdgeSession owner, Message request, int connId, Grant grant) {
         Span span = services.parts()
                 .tracer()
-                .start("connect", Span.Kind.SERVER, TraceHeader.of(request.headers()))
+                .start("connect", SpanKind.SERVER, TraceHeader.of(request.headers()))
                 .with("ziti.identity", owner.identityId().value())
                 .with("ziti.service.id", grant.service().value());
         return new Dial(owner, request, connId, grant, span);

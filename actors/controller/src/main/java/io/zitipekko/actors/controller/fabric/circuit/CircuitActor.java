@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.fabric.CircuitSockets;
 import io.zitipekko.actors.controller.fabric.CircuitStatus;
@@ -268,7 +269,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         this.tags = dial.tags();
         this.arrived = arrived;
         this.span = state.tracer()
-                .start("create circuit", Span.Kind.SERVER, TraceHeader.of(dial.clientData()))
+                .start("create circuit", SpanKind.SERVER, TraceHeader.of(dial.clientData()))
                 .with("ziti.circuit", id.value())
                 .with("ziti.service", dial.service().name());
     }
