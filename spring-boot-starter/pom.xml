@@ -8,6 +8,7 @@
   <packaging>jar</packaging>
   <properties>
     <module.name>io.zitipekko.spring</module.name>
+    <spring.boot4.only>org.springframework.boot:spring-boot-tomcat,org.springframework.boot:spring-boot-web-server,org.springframework.boot:spring-boot-health</spring.boot4.only>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>
     <maven.javadoc.skip>false</maven.javadoc.skip>
@@ -20,11 +21,47 @@
     <!-- The application brings these with Spring Boot's own starters, in its own versions. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>${spring.boot.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${spring.boot.version}</version><optional>true</optional></dependency>
+    <!-- For the compiler only: the types that Spring Boot 4 has moved. -->
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-tomcat</artifactId><version>${spring.boot4.version}</version><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-web-server</artifactId><version>${spring.boot4.version}</version><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-health</artifactId><version>${spring.boot4.version}</version><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <configuration><classpathDependencyExcludes>${spring.boot4.only}</classpathDependencyExcludes></configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
+        <configuration><classpathDependencyExcludes>${spring.boot4.only}</classpathDependencyExcludes></configuration>
+        <executions>
+          <execution>
+            <!-- The same compiled classes and all their tests once more, with the libraries of Spring Boot 4 in place of those of 3. -->
+            <id>spring-boot-4</id>
+            <goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <configuration>
+              <includes><include>**/*Test.java</include><include>**/*IT.java</include></includes>
+              <forkCount>1</forkCount>
+              <classpathDependencyExcludes>org.springframework*:*,org.apache.tomcat.embed:*,jakarta.annotation:*,io.micrometer:*,ch.qos.logback:*,org.apache.logging.log4j:*,org.yaml:*</classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId><version>${spring.boot4.version}</version></dependency>
+                <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${spring.boot4.version}</version></dependency>
+              </additionalClasspathDependencies>
+              <systemPropertyVariables combine.children="append"><spring.boot.wanted>${spring.boot4.version}</spring.boot.wanted></systemPropertyVariables>
+              <reportsDirectory>${project.build.directory}/failsafe-reports/spring-boot-4</reportsDirectory>
+              <summaryFile>${project.build.directory}/failsafe-reports/spring-boot-4/failsafe-summary.xml</summaryFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
   <profiles>
     <profile>
       <!-- Without tests the library needs no nodes. -->

@@ -2,38 +2,34 @@ package io.zitipekko.spring;
 
 import io.zitipekko.sdk.host.ServiceBinding;
 import io.zitipekko.sdk.socket.ZitiSockets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.springframework.boot.actuate.health.AbstractHealthIndicator;
-import org.springframework.boot.actuate.health.Health;
+import java.util.concurrent.TimeoutException;
 
 /** Up while the application is logged in and a router offers each of its services. */
-final class ServiceHealth extends AbstractHealthIndicator {
+record ServiceHealth(boolean up, Map<String, Object> details) {
+    static final String UNREACHABLE = "the network cannot be reached";
     private static final int PATIENCE_SECONDS = 5;
 
-    private final ZitiSockets sockets;
-
-    ServiceHealth(ZitiSockets sockets) {
-        super("the network cannot be reached");
-        this.sockets = sockets;
-    }
-
-    @Override
-    protected void doHealthCheck(Health.Builder health) throws Exception {
-        health.withDetail(
+    /** Throws if the application is not logged in. */
+    static ServiceHealth of(ZitiSockets sockets) throws ExecutionException, InterruptedException, TimeoutException {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put(
                 "identity",
                 sockets.context()
                         .apiSession()
                         .toCompletableFuture()
                         .get(PATIENCE_SECONDS, TimeUnit.SECONDS)
                         .identityName());
-        health.up();
+        boolean up = true;
         for (ServiceBinding hosted : sockets.hosted()) {
             List<String> routers = hosted.routers();
-            health.withDetail("service " + hosted.service(), routers.isEmpty() ? "no router" : routers);
-            if (routers.isEmpty()) {
-                health.down();
-            }
+            details.put("service " + hosted.service(), routers.isEmpty() ? "no router" : routers);
+            up &= !routers.isEmpty();
         }
+        return new ServiceHealth(up, details);
     }
 }

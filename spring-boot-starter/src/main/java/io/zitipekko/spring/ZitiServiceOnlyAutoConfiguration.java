@@ -1,6 +1,8 @@
 package io.zitipekko.spring;
 
+import java.util.Set;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.web.server.WebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
@@ -12,9 +14,12 @@ import org.springframework.core.env.Environment;
  * open the port that its operator wants to avoid.
  */
 @AutoConfiguration
+@ConditionalOnClass(WebServerFactory.class)
 @ConditionalOnProperty("ziti.service-name")
 public class ZitiServiceOnlyAutoConfiguration {
-    private static final String TOMCAT = "org.springframework.boot.web.embedded.tomcat.TomcatServletWebServerFactory";
+    private static final Set<String> TOMCAT = Set.of(
+            "org.springframework.boot.web.embedded.tomcat.TomcatServletWebServerFactory",
+            "org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory");
 
     @Bean
     WebServerFactoryCustomizer<WebServerFactory> zitiServiceOnly(Environment environment) {
@@ -27,7 +32,7 @@ public class ZitiServiceOnlyAutoConfiguration {
             if (!isTomcat(factory.getClass())) {
                 throw new IllegalStateException(service + "the web server comes from "
                         + factory.getClass().getName()
-                        + " (expected: the servlet web server Tomcat of Spring Boot 3). It would open a port");
+                        + " (expected: the servlet web server Tomcat of Spring Boot 3 or 4). It would open a port");
             }
         };
     }
@@ -35,7 +40,7 @@ public class ZitiServiceOnlyAutoConfiguration {
     /** Compares names, because the class is missing where another web server is used. */
     private static boolean isTomcat(Class<?> factory) {
         for (Class<?> type = factory; type != null; type = type.getSuperclass()) {
-            if (type.getName().equals(TOMCAT)) {
+            if (TOMCAT.contains(type.getName())) {
                 return true;
             }
         }

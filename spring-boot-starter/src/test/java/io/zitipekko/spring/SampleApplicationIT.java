@@ -1,5 +1,7 @@
 package io.zitipekko.spring;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.web.servlet.context.ServletWebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /** A Spring Boot application whose web server is a service of a real network. */
 @Timeout(180)
@@ -61,7 +63,7 @@ final class SampleApplicationIT {
 
     @Test
     void isReachedOverItsServiceOnlyAndStopsGracefully() throws Exception {
-        ServletWebServerApplicationContext application = (ServletWebServerApplicationContext) SpringApplication.run(
+        ConfigurableApplicationContext application = SpringApplication.run(
                 SampleApplication.class,
                 "--ziti.id=" + identity,
                 "--ziti.serviceName=shop",
@@ -70,7 +72,7 @@ final class SampleApplicationIT {
                 "--server.shutdown=graceful",
                 "--management.server.port=0",
                 "--management.endpoint.health.show-details=always");
-        assertThat(application.getWebServer().getPort())
+        assertThat(application.getEnvironment().getProperty("local.server.port", Integer.class))
                 .as("port of the machine")
                 .isZero();
         assertThat(application.getBean(ZitiContext.class)).isNotNull();
@@ -91,17 +93,17 @@ final class SampleApplicationIT {
             assertThat(response.body().bytes()).isEqualTo(content);
         }
         String management = "http://localhost:" + application.getEnvironment().getProperty("local.management.port");
-        assertThat(new String(
-                        URI.create(management + "/actuator/health")
-                                .toURL()
-                                .openStream()
-                                .readAllBytes(),
-                        UTF_8))
-                .as("health, for probes without an identity")
-                .startsWith("{\"status\":\"UP\"")
-                .contains("\"ziti\":{\"status\":\"UP\",\"details\":{\"identity\":\"shop-server\",\"service shop\":[\"");
+        JsonNode health = new ObjectMapper().readTree(URI.create(management + "/actuator/health").toURL().openStream());
+        assertThat(health.path("status").asText()).as("health, for probes without an identity").isEqualTo("UP");
+        JsonNode ziti = health.at("/components/ziti");
+        assertThat(ziti.path("status").asText()).isEqualTo("UP");
+        assertThat(ziti.at("/details/identity").asText()).isEqualTo("shop-server");
+        assertThat(ziti.at("/details/service shop")).isNotEmpty();
 
         SampleApplication sample = application.getBean(SampleApplication.class);
+        assertThat(sample.spans.getFinishedSpanItems())
+                .as("spans in the application's own OpenTelemetry")
+                .anyMatch(span -> span.getName().equals("accept"));
         CompletableFuture<String> slow = CompletableFuture.supplyAsync(() -> get("/slow"));
         sample.asked.await();
         CompletableFuture<Void> stopped = CompletableFuture.runAsync(application::close);

@@ -1,14 +1,16 @@
 package io.zitipekko.spring;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.web.embedded.tomcat.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactory;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -20,6 +22,13 @@ final class ServiceOnlyTest {
     @EnableAutoConfiguration
     static class Application {}
 
+    /** The build runs the tests twice, and replaces the libraries for the second run. */
+    @Test
+    @EnabledIfSystemProperty(named = "spring.boot.wanted", matches = ".+")
+    void runsWithTheVersionThatTheBuildAsksFor() {
+        assertThat(SpringBootVersion.getVersion()).isEqualTo(System.getProperty("spring.boot.wanted"));
+    }
+
     @Test
     void doesNotStartWithoutAnIdentity() {
         assertThatThrownBy(
@@ -29,7 +38,12 @@ final class ServiceOnlyTest {
     }
 
     @Test
-    void doesNotStartWithAnotherWebServer() {
+    void doesNotStartWithAnotherWebServer() throws ReflectiveOperationException {
+        String home = SpringBootVersion.getVersion().startsWith("3.") ? "web.embedded.tomcat" : "tomcat.servlet";
+        WebServerFactory tomcat = Class.forName("org.springframework.boot." + home + ".TomcatServletWebServerFactory")
+                .asSubclass(WebServerFactory.class)
+                .getConstructor()
+                .newInstance();
         StandardEnvironment environment = new StandardEnvironment();
         environment
                 .getPropertySources()
@@ -37,7 +51,6 @@ final class ServiceOnlyTest {
         var check = new ZitiServiceOnlyAutoConfiguration().zitiServiceOnly(environment);
 
         assertThatThrownBy(() -> check.customize(new WebServerFactory() {})).hasMessageContaining("Tomcat");
-        assertThatCode(() -> check.customize(new TomcatServletWebServerFactory()))
-                .doesNotThrowAnyException();
+        assertThatCode(() -> check.customize(tomcat)).doesNotThrowAnyException();
     }
 }
