@@ -30,7 +30,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Programs written against a released SDK keep working: src/api/released.jar has its classes. -->
+        <!-- Programs written against a released SDK keep working: src/api/released.jar has its API. packaging/release/sdk-baseline.sh writes it. -->
         <groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp-maven-plugin</artifactId><version>${japicmp.version}</version>
         <executions>
           <execution>
@@ -38,13 +38,18 @@
             <phase>verify</phase>
             <goals><goal>cmp</goal></goals>
             <configuration>
-              <oldVersion><file><path>${project.basedir}/src/api/released.jar</path></file></oldVersion>
-              <newVersion><file><path>${project.build.directory}/${project.build.finalName}.jar</path></file></newVersion>
+              <oldVersions><configurationFile><path>${project.basedir}/src/api/released.jar</path></configurationFile></oldVersions>
+              <newVersions>
+                <configurationFile><path>${project.build.directory}/${project.build.finalName}.jar</path></configurationFile>
+                <!-- The SDK's signatures name some of its types. -->
+                <configurationFile><path>${project.basedir}/../transport/target/ziti-pekko-transport-${project.version}.jar</path></configurationFile>
+              </newVersions>
               <parameter>
-                <accessModifier>public</accessModifier>
+                <accessModifier>protected</accessModifier>
                 <onlyModified>true</onlyModified>
                 <ignoreMissingClasses>true</ignoreMissingClasses>
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                 <skipHtmlReport>true</skipHtmlReport>
                 <skipXmlReport>true</skipXmlReport>
                 <skipMarkdownReport>true</skipMarkdownReport>

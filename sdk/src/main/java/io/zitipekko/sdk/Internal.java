@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a type that is not for applications. The type is public only because other packages of the SDK or commands of
- * the same release use it. Programs that use a released type keep working, but it may get no improvements. Applications
+ * the same release use it. Any release may change or remove it. Applications
  * start with {@link io.zitipekko.sdk.socket.ZitiSockets}, {@link ZitiContext} or
  * {@link io.zitipekko.sdk.enroll.Enrollment}, and need no type with this mark.
  */

@@ -1,11 +1,10 @@
 package io.zitipekko.spring;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.JsonNode;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.overlay.MiniOverlay;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.socket.ZitiSockets;
@@ -93,8 +92,11 @@ final class SampleApplicationIT {
             assertThat(response.body().bytes()).isEqualTo(content);
         }
         String management = "http://localhost:" + application.getEnvironment().getProperty("local.management.port");
-        JsonNode health = new ObjectMapper().readTree(URI.create(management + "/actuator/health").toURL().openStream());
-        assertThat(health.path("status").asText()).as("health, for probes without an identity").isEqualTo("UP");
+        JsonNode health = new ObjectMapper()
+                .readTree(URI.create(management + "/actuator/health").toURL().openStream());
+        assertThat(health.path("status").asText())
+                .as("health, for probes without an identity")
+                .isEqualTo("UP");
         JsonNode ziti = health.at("/components/ziti");
         assertThat(ziti.path("status").asText()).isEqualTo("UP");
         assertThat(ziti.at("/details/identity").asText()).isEqualTo("shop-server");
