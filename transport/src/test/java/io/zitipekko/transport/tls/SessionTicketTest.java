@@ -31,7 +31,7 @@ class SessionTicketTest {
 
     @Test
     void sendsThePromisedTicketToClientsOfTls12() throws SSLException {
-        List<Integer> records = serverRecords("TLSv1.2", TlsVersions.BOTH);
+        List<Integer> records = serverRecords("TLSv1.2");
 
         int end = records.indexOf(CHANGE_CIPHER_SPEC << 8);
         assertThat(records.subList(0, end)).endsWith(HANDSHAKE << 8 | NEW_SESSION_TICKET);
@@ -39,21 +39,29 @@ class SessionTicketTest {
 
     @Test
     void aServerRefusesTheVersionsThatItsProtocolLeavesOut() throws SSLException {
-        assertThat(serverRecords("TLSv1.3", TlsVersions.ONLY_1_3)).isNotEmpty();
-        assertThat(serverRecords("TLSv1.2", TlsVersions.ONLY_1_2)).isNotEmpty();
-        assertThatThrownBy(() -> serverRecords("TLSv1.2", TlsVersions.ONLY_1_3)).isInstanceOf(SSLException.class);
-        assertThatThrownBy(() -> serverRecords("TLSv1.3", TlsVersions.ONLY_1_2)).isInstanceOf(SSLException.class);
+        assertThat(chosenVersion(TlsVersions.ONLY_1_3, "TLSv1.3", "TLSv1.2")).isEqualTo("TLSv1.3");
+        assertThat(chosenVersion(TlsVersions.ONLY_1_2, "TLSv1.3", "TLSv1.2")).isEqualTo("TLSv1.2");
+        assertThatThrownBy(() -> chosenVersion(TlsVersions.ONLY_1_3, "TLSv1.2")).isInstanceOf(SSLException.class);
+        assertThatThrownBy(() -> chosenVersion(TlsVersions.ONLY_1_2, "TLSv1.3")).isInstanceOf(SSLException.class);
+    }
+
+    private String chosenVersion(TlsVersions accepted, String... offered) throws SSLException {
+        TlsServerProtocol protocol = TlsServerProtocol.https(() -> node, accepted, peer -> Flow.create());
+        SSLEngine server = SslEngines.server(protocol, "", node.serverChains().get(0), offered[0].equals("TLSv1.3"));
+        SSLEngine client = SslEngines.client(node, "localhost", 1, List.of());
+        client.setEnabledProtocols(offered);
+        ByteBuffer hello = ByteBuffer.allocate(20_000);
+        client.wrap(ByteBuffer.allocate(0), hello);
+        server.unwrap(hello.flip(), ByteBuffer.allocate(20_000));
+        work(server);
+        server.wrap(ByteBuffer.allocate(0), ByteBuffer.allocate(20_000));
+        return server.getHandshakeSession().getProtocol();
     }
 
     /** Of each record that the server sends during a handshake: its type, and the type of its first handshake message. */
-    private List<Integer> serverRecords(String version, TlsVersions accepted) throws SSLException {
+    private List<Integer> serverRecords(String version) throws SSLException {
         TlsServerProtocol protocol = new TlsServerProtocol(
-                Set.of("x"),
-                () -> node,
-                ClientAuth.REQUIRE,
-                TlsServerProtocol::admitEveryone,
-                peer -> Flow.create(),
-                accepted);
+                Set.of("x"), () -> node, ClientAuth.REQUIRE, TlsServerProtocol::admitEveryone, peer -> Flow.create());
         SSLEngine server = SslEngines.server(protocol, "x", node.serverChains().get(0), version.equals("TLSv1.3"));
         SSLEngine client = SslEngines.client(node, "localhost", 1, List.of("x"));
         client.setEnabledProtocols(new String[] {version});
@@ -78,11 +86,10 @@ class SessionTicketTest {
     private static ByteBuffer pass(SSLEngine from, SSLEngine to) throws SSLException {
         ByteBuffer wire = ByteBuffer.allocate(100_000);
         work(from);
-        // An engine reports the failure of a task only at its next use.
-        do {
+        while (from.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
             from.wrap(ByteBuffer.allocate(0), wire);
             work(from);
-        } while (from.getHandshakeStatus() == HandshakeStatus.NEED_WRAP);
+        }
         wire.flip();
         ByteBuffer copy = wire.duplicate();
         while (wire.hasRemaining()) {
