@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * 2 to 4).
  */
 public sealed interface DialDecision {
+    /** The identity and the service, as far as they are known. */
+    Parties parties();
+
     /**
      * The use is permitted. Session and identity come from the tokens, never from the router's claims.
      *
@@ -30,6 +33,11 @@ public sealed interface DialDecision {
         public Allowed(ApiSession apiSession, Identity identity, Service service, SessionId sessionId) {
             this(apiSession, identity, service, sessionId, new StoredRight(apiSession.id(), sessionId));
         }
+
+        @Override
+        public Parties parties() {
+            return Parties.of(identity.id(), service.id().value());
+        }
     }
 
     /**
@@ -38,10 +46,10 @@ public sealed interface DialDecision {
      * @param early whether another controller may have made the session a moment ago, so that a later decision can
      *     differ
      */
-    record Denied(Refusal refusal, String text, boolean early) implements DialDecision {
+    record Denied(Refusal refusal, String text, boolean early, Parties parties) implements DialDecision {
         /** Refuses the use for good. */
         public Denied(Refusal refusal, String text) {
-            this(refusal, text, false);
+            this(refusal, text, false, Parties.UNKNOWN);
         }
     }
 

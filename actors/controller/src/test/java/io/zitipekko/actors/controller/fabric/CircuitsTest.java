@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.fabric;
 
+import io.zitipekko.actors.controller.event.access.AccessRefused;
+import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -536,7 +538,12 @@ class CircuitsTest {
         tunneler.reportLink("l4", "r2", 1, true);
         awaitLink("l4");
         Message again = Message.of(request.contentType(), request.headers(), request.body());
+        List<AccessRefused> audit = new CopyOnWriteArrayList<>();
+        network.events.subscribe(AccessRefused.class, audit::add);
         assertThat(EdgeError.from(tunneler.ask(again)).code()).isEqualTo(EdgeErrorCode.INVALID_SERVICE);
+        await().untilAsserted(() -> assertThat(audit)
+                .extracting(event -> event.subject() + ", " + event.object() + ", " + event.reason())
+                .contains("identity r4, DIAL service plain, invalid service (at router r4)"));
 
         network.change(Samples.put(
                 Samples.servicePolicy("tp", PolicyType.DIAL, Semantic.ANY_OF, List.of("@r4"), List.of("@plain"))));

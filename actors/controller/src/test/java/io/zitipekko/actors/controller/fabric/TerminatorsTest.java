@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.fabric;
 
+import io.zitipekko.actors.controller.event.access.AccessRefused;
+import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -146,9 +148,15 @@ class TerminatorsTest {
     void removesATerminatorCreatedDuringTheLossOfTheRight() {
         network.confirmation = allowed -> new DialDecision.Denied(
                 DialDecision.Refusal.INVALID_SESSION, "no policy carries the service session any more");
+        List<AccessRefused> audit = new CopyOnWriteArrayList<>();
+        network.events.subscribe(AccessRefused.class, audit::add);
 
         CreateTerminatorV2Response refused = announce("t1", "", 0);
 
+        assertThat(audit).singleElement().satisfies(event -> {
+            assertThat(event.subject()).startsWith("identity ");
+            assertThat(event.object()).startsWith("BIND service ").doesNotContain("unknown");
+        });
         assertThat(refused.getResult()).isEqualTo(CreateTerminatorResult.FAILED_OTHER);
         assertThat(refused.getErrorCode()).isEqualTo(EdgeErrorCode.INVALID_SESSION.code());
         assertThat(network.directory().terminators()).isEmpty();

@@ -8,7 +8,7 @@ import java.time.Instant;
  * {@link AuthenticationEvent}s.
  *
  * @param door kind of the request
- * @param subject the caller, as far as proved, e.g. {@code router r1}
+ * @param subject the caller, as far as proved, e.g. {@code identity i1} or {@code router r1}
  * @param from the peer's address, {@code host:port}; empty when it is unknown here
  * @param object the requested resource
  * @param reason reason of the refusal, without secrets

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
+import io.zitipekko.actors.model.entity.PolicyType;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
@@ -204,13 +205,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                         request,
                         CircuitReply.last(answer, state.others().upToDate()));
                 state.events()
-                        .publish(new AccessRefused(
-                                state.now(),
-                                AccessRefused.Door.CIRCUIT,
-                                "router " + ingress.id(),
-                                ingress.remoteAddress(),
-                                refused.code().name(),
-                                refused.text()));
+                        .publish(ingress.refusal(state.now(), PolicyType.DIAL, refused.parties(), refused.text()));
                 return Behaviors.stopped();
             }
             CircuitDial dial = ((CircuitAdmission.Admitted) verdict).dial();
@@ -233,6 +228,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                     : CircuitRights.lost(entry, now, state.now());
             if (lost.isPresent()) {
                 state.circuits().release(id, entry);
+                state.events().publish(ingress.refusal(state.now(), PolicyType.DIAL, dial.parties(), lost.get()));
                 ingress.reply(
                         Lane.HIGH,
                         request,

@@ -1,5 +1,9 @@
 package io.zitipekko.actors.controller.fabric.control;
 
+import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.session.Parties;
+import io.zitipekko.actors.model.entity.PolicyType;
+import java.time.Instant;
 import com.google.protobuf.MessageLite;
 import io.zitipekko.actors.controller.fabric.RouterStatus;
 import io.zitipekko.actors.model.Proposal;
@@ -151,5 +155,16 @@ public final class ConnectedRouter {
     @Override
     public String toString() {
         return "r/" + id();
+    }
+
+    /** The audit event for a dial or a bind that this router asked for. Without a proved identity, the router is the subject. */
+    public AccessRefused refusal(Instant at, PolicyType use, Parties parties, String reason) {
+        return new AccessRefused(
+                at,
+                use == PolicyType.DIAL ? AccessRefused.Door.CIRCUIT : AccessRefused.Door.TERMINATOR,
+                parties.identity().map(identity -> "identity " + identity).orElse("router " + id()),
+                remoteAddress(),
+                use + " service " + (parties.service().isEmpty() ? "(unknown)" : parties.service()),
+                reason + " (at router " + id() + ")");
     }
 }

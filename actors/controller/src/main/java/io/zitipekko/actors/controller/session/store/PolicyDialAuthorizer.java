@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.session.store;
 
+import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
@@ -64,39 +65,39 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
 
     private DialDecision early(DialDecision.Denied denied, String... tokens) {
         boolean early = Stream.of(tokens).anyMatch(arrivals::mayArrive);
-        return new DialDecision.Denied(denied.refusal(), denied.text(), early);
+        return new DialDecision.Denied(denied.refusal(), denied.text(), early, denied.parties());
     }
 
     private DialDecision judge(String apiSessionToken, String serviceSessionToken, PolicyType type, RouterId router) {
         Optional<AuthenticatedSession> apiSession = owner(apiSessionToken);
         if (apiSession.isEmpty()) {
-            return denied(Refusal.INVALID_API_SESSION, "the API session is unknown or over");
+            return denied(Parties.UNKNOWN, Refusal.INVALID_API_SESSION, "the API session is unknown or over");
         }
         AuthenticatedSession owner = apiSession.get();
         ServiceSessionClaims claims;
         try {
             claims = tokens.verify(serviceSessionToken);
         } catch (InvalidTokenException e) {
-            return denied(Refusal.INVALID_SESSION, "the service session token is not valid: " + e.getMessage());
+            return denied(Parties.of(owner.identity().id(), ""), Refusal.INVALID_SESSION, "the service session token is not valid: " + e.getMessage());
         }
+        Parties parties = Parties.of(owner.identity().id(), claims.serviceId().value());
         ModelView view = model.view();
         if (owner.access().isEmpty() && !ApiSessionRights.carries(view, owner.session())) {
-            return denied(Refusal.INVALID_API_SESSION, "the API session lacks a one-time password");
+            return denied(parties, Refusal.INVALID_API_SESSION, "the API session lacks a one-time password");
         }
         Optional<Session> session = NamedSession.of(view, owner, claims);
         if (session.isEmpty()) {
-            return denied(Refusal.INVALID_SESSION, "the service session is over, or is not of this API session");
+            return denied(parties, Refusal.INVALID_SESSION, "the service session is over, or is not of this API session");
         }
         if (session.get().type() != type) {
-            return denied(
-                    Refusal.WRONG_SESSION_TYPE,
+            return denied(parties, Refusal.WRONG_SESSION_TYPE,
                     "a session for "
                             + ServiceSessionTokens.wireName(session.get().type()) + " (expected: "
                             + ServiceSessionTokens.wireName(type) + ")");
         }
         Optional<Service> service = view.get(Services.TYPE, session.get().serviceId());
         if (service.isEmpty()) {
-            return denied(Refusal.INVALID_SERVICE, "service '" + session.get().serviceId() + "' does not exist");
+            return denied(parties, Refusal.INVALID_SERVICE, "service '" + session.get().serviceId() + "' does not exist");
         }
         SessionId id = session.get().id();
         return judge(
@@ -134,21 +135,22 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         try {
             owner = tokenSessions.resolve(accessToken);
         } catch (InvalidTokenException e) {
-            return denied(Refusal.INVALID_API_SESSION, "the access token is not valid: " + e.getMessage());
+            return denied(new Parties(Optional.empty(), service.value()), Refusal.INVALID_API_SESSION, "the access token is not valid: " + e.getMessage());
         }
+        Parties parties = Parties.of(owner.identity().id(), service.value());
         if (!owner.identity().id().equals(said)) {
-            return denied(Refusal.INVALID_API_SESSION, "the access token does not belong to identity '" + said + "'");
+            return denied(parties, Refusal.INVALID_API_SESSION, "the access token does not belong to identity '" + said + "'");
         }
         ModelView view = model.view();
         SessionRight right = TokenSessions.right(owner.access().orElseThrow(), List.of());
         Optional<Service> known = view.get(Services.TYPE, service)
                 .filter(found -> right.admits(view, said, service, PolicyType.DIAL, clock.instant()));
         if (known.isEmpty()) {
-            return denied(Refusal.INVALID_SERVICE, "service '" + service + "' does not exist for this identity");
+            return denied(parties, Refusal.INVALID_SERVICE, "service '" + service + "' does not exist for this identity");
         }
         return view.policies().mayUse(said, service, router)
                 ? new DialDecision.Allowed(owner.session(), owner.identity(), known.get(), null, right)
-                : denied(Refusal.ACCESS_DENIED, RouterRefusal.text(view, said, service, router));
+                : denied(parties, Refusal.ACCESS_DENIED, RouterRefusal.text(view, said, service, router));
     }
 
     @Override
@@ -160,11 +162,11 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         if (!enabled
                 || allowed.right() instanceof StoredRight stored
                         && apiSessions.find(stored.apiSessionId()).isEmpty()) {
-            return denied(Refusal.INVALID_API_SESSION, "the API session is over");
+            return denied(allowed.parties(), Refusal.INVALID_API_SESSION, "the API session is over");
         }
         Optional<String> lost = allowed.right().lost(view);
         if (lost.isPresent() || view.get(Services.TYPE, allowed.service().id()).isEmpty()) {
-            return denied(Refusal.INVALID_SESSION, "the " + lost.orElse("service is gone"));
+            return denied(allowed.parties(), Refusal.INVALID_SESSION, "the " + lost.orElse("service is gone"));
         }
         return judge(view, allowed, type, router);
     }
@@ -173,14 +175,14 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         IdentityId identity = wanted.identity().id();
         ServiceId service = wanted.service().id();
         if (!wanted.right().admits(view, identity, service, type, clock.instant())) {
-            return denied(Refusal.INVALID_SESSION, "no policy carries the service session any more");
+            return denied(wanted.parties(), Refusal.INVALID_SESSION, "no policy carries the service session any more");
         }
         return view.policies().mayUse(identity, service, router)
                 ? wanted
-                : denied(Refusal.INVALID_EDGE_ROUTER_FOR_SESSION, RouterRefusal.text(view, identity, service, router));
+                : denied(wanted.parties(), Refusal.INVALID_EDGE_ROUTER_FOR_SESSION, RouterRefusal.text(view, identity, service, router));
     }
 
-    private static DialDecision denied(Refusal refusal, String text) {
-        return new DialDecision.Denied(refusal, text);
+    private static DialDecision denied(Parties parties, Refusal refusal, String text) {
+        return new DialDecision.Denied(refusal, text, false, parties);
     }
 }

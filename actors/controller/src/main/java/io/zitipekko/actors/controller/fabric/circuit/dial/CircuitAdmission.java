@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.circuit.dial;
 
+import io.zitipekko.actors.controller.session.Parties;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
 import io.zitipekko.actors.controller.session.DialDecision;
@@ -43,9 +44,13 @@ public final class CircuitAdmission {
     public record Admitted(CircuitDial dial) implements Verdict {}
 
     /** @param early whether another controller may have made the missing session a moment ago */
-    public record Refused(EdgeErrorCode code, RetryHint hint, String text, boolean early) implements Verdict {
+    public record Refused(EdgeErrorCode code, RetryHint hint, String text, boolean early, Parties parties) implements Verdict {
         Refused(EdgeErrorCode code, RetryHint hint, String text) {
-            this(code, hint, text, false);
+            this(code, hint, text, false, Parties.UNKNOWN);
+        }
+
+        Refused of(Parties known) {
+            return new Refused(code, hint, text, early, known);
         }
     }
 
@@ -106,7 +111,7 @@ public final class CircuitAdmission {
                     EdgeErrorCode.ENCRYPTION_DATA_MISSING,
                     RetryHint.START_OVER,
                     "service '" + admitted.dial().service().name()
-                            + "' requires encryption, but no public key came with the request");
+                            + "' requires encryption, but no public key came with the request").of(admitted.dial().parties());
         }
         return verdict;
     }
@@ -127,7 +132,7 @@ public final class CircuitAdmission {
                     EdgeErrorCode.of(denied.refusal().code()),
                     RetryHint.of(denied.refusal().retryHint()),
                     denied.text(),
-                    denied.early());
+                    denied.early(), denied.parties());
         }
         DialDecision.Allowed allowed = (DialDecision.Allowed) decision;
         return new Admitted(new CircuitDial(
@@ -164,23 +169,25 @@ public final class CircuitAdmission {
         Optional<Identity> identity = view.get(
                         Identities.TYPE, new IdentityId(router.id().value()))
                 .filter(i -> i.type().equals(Identities.TYPE_ROUTER));
+        Optional<Service> service = view.find(Services.TYPE, Services.BY_NAME, request.getServiceName());
+        Parties parties = new Parties(
+                identity.map(Identity::id), service.map(known -> known.id().value()).orElse(request.getServiceName()));
         if (!router.tunnelerEnabled() || identity.isEmpty()) {
             return new Refused(
                     EdgeErrorCode.TUNNELING_NOT_ENABLED,
                     RetryHint.NOT_RETRIABLE,
-                    "tunneling is not enabled for router '" + router.name() + "'");
+                    "tunneling is not enabled for router '" + router.name() + "'").of(parties);
         }
-        Optional<Service> service = view.find(Services.TYPE, Services.BY_NAME, request.getServiceName());
         if (service.isEmpty()
                 || !view.policies()
                         .allowsUnchecked(identity.get().id(), service.get().id(), PolicyType.DIAL)) {
-            return new Refused(EdgeErrorCode.INVALID_SERVICE, RetryHint.NOT_RETRIABLE, "invalid service");
+            return new Refused(EdgeErrorCode.INVALID_SERVICE, RetryHint.NOT_RETRIABLE, "invalid service").of(parties);
         }
         if (!view.policies().mayUse(identity.get().id(), service.get().id(), router.id())) {
             return new Refused(
                     EdgeErrorCode.ACCESS_DENIED,
                     RetryHint.DEFAULT,
-                    RouterRefusal.text(view, identity.get().id(), service.get().id(), router.id()));
+                    RouterRefusal.text(view, identity.get().id(), service.get().id(), router.id())).of(parties);
         }
         return new Admitted(new CircuitDial(
                 service.get(),
@@ -204,7 +211,7 @@ public final class CircuitAdmission {
                         .or(() -> view.find(Services.TYPE, Services.BY_NAME, named));
         if (service.isEmpty() || !mayUse(router, service.get(), view)) {
             return new Refused(
-                    EdgeErrorCode.INVALID_SERVICE, RetryHint.NOT_RETRIABLE, "service '" + named + "' not found");
+                    EdgeErrorCode.INVALID_SERVICE, RetryHint.NOT_RETRIABLE, "service '" + named + "' not found").of(new Parties(Optional.empty(), service.map(known -> known.id().value()).orElse(named)));
         }
         return new Admitted(new CircuitDial(
                 service.get(),

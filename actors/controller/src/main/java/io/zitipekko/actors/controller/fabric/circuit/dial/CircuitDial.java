@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.circuit.dial;
 
+import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -31,6 +32,10 @@ public record CircuitDial(
         Optional<IdentityId> identity,
         Optional<SessionRight> right,
         Optional<CircuitId> requestedId) {
+
+    public Parties parties() {
+        return new Parties(identity, service.id().value());
+    }
 
     /** The service as the client addressed it: {@code instance@service} or {@code service}. */
     public String addressedService() {

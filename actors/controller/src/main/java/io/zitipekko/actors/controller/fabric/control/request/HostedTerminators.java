@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
+import io.zitipekko.actors.controller.session.Parties;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.fabric.FabricState;
@@ -132,7 +133,7 @@ public final class HostedTerminators implements ControlRequests.Subject {
         if (refusal == null) {
             answer.setResult(CreateTerminatorResult.SUCCESS);
         } else {
-            refused(router, request.getAddress(), refusal);
+            refused(router, decision.parties(), refusal);
             answer.setResult(
                             refusal.hint() == RetryHint.TOO_BUSY
                                     ? CreateTerminatorResult.FAILED_BUSY
@@ -251,15 +252,8 @@ public final class HostedTerminators implements ControlRequests.Subject {
                         .sum();
     }
 
-    private void refused(ConnectedRouter router, String id, Refusal refusal) {
-        state.events()
-                .publish(new AccessRefused(
-                        state.now(),
-                        AccessRefused.Door.TERMINATOR,
-                        "router " + router.id(),
-                        router.remoteAddress(),
-                        "terminator " + id,
-                        refusal.text()));
+    private void refused(ConnectedRouter router, Parties parties, Refusal refusal) {
+        state.events().publish(router.refusal(state.now(), PolicyType.BIND, parties, refusal.text()));
     }
 
     private void update(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
@@ -383,7 +377,7 @@ public final class HostedTerminators implements ControlRequests.Subject {
         if (refusal == null) {
             answer.setStartTime(request.getStartTime()).setResult(CreateTerminatorResult.SUCCESS);
         } else {
-            refused(router, request.getAddress(), refusal);
+            refused(router, Parties.of(new IdentityId(router.id().value()), request.getServiceId()), refusal);
             answer.setResult(
                             refusal.hint() == RetryHint.TOO_BUSY
                                     ? CreateTerminatorResult.FAILED_BUSY

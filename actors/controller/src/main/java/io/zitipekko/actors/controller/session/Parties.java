@@ -1,0 +1,23 @@
+package io.zitipekko.actors.controller.session;
+
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
+import java.util.Optional;
+
+/**
+ * Who wanted to use which service, for the audit trail of a refusal.
+ *
+ * @param identity empty unless a token or the router's certificate proves it
+ * @param service its id, or the text that the request has for a service that does not exist; empty if unknown
+ */
+public record Parties(Optional<IdentityId> identity, String service) {
+    public static final Parties UNKNOWN = new Parties(Optional.empty(), "");
+
+    public Parties {
+        service = service.length() > EntityId.MAX_LENGTH ? "(too long)" : service;
+    }
+
+    public static Parties of(IdentityId identity, String service) {
+        return new Parties(Optional.of(identity), service);
+    }
+}
