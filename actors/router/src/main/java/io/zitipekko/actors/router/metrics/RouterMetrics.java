@@ -115,8 +115,11 @@ public final class RouterMetrics implements TrafficReader {
         if (to.kind() == Forward.Kind.LINK) {
             byLink.computeIfAbsent(to.address().value(), k -> new Flow()).sent(payloads, bytes, sample);
         }
-        usage.add(measured, circuit, tags, name(from.kind()) + ".rx", bytes);
-        usage.add(measured, circuit, tags, name(to.kind()) + ".tx", bytes);
+        // The payloads that open and close a direction are empty, and are no usage.
+        if (bytes > 0) {
+            usage.add(measured, circuit, tags, name(from.kind()) + ".rx", bytes);
+            usage.add(measured, circuit, tags, name(to.kind()) + ".tx", bytes);
+        }
     }
 
     private Flow flow(Forward.Kind kind) {

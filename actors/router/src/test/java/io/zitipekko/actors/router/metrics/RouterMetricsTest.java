@@ -133,6 +133,16 @@ final class RouterMetricsTest {
     }
 
     @Test
+    void aDirectionWithoutBytesHasNoUsage() {
+        send(CLIENT, 1000);
+        send(HOST, 0);
+        pass(Duration.ofMinutes(1));
+
+        assertThat(metrics.usage().get(0).getBucketsOrThrow("c1").getValuesMap())
+                .containsOnlyKeys("ingress.rx", "egress.tx");
+    }
+
+    @Test
     void usageCountsEachByteOnceAlsoAfterARerouteAndTheEnd() {
         send(CLIENT, 1000);
         route();
