@@ -164,7 +164,7 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
                                                 .connections()
                                                 .connected()
                                                 .isEmpty()
-                                        && r.running().model().position().index() > 0
+                                        && (r.running().edge().isEmpty() || r.running().model().position().index() > 0)
                                         && r.running().links().size() >= routers.size() - 1)
                         && controllerSees(routers.size()));
     }

@@ -281,7 +281,6 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
         new ApiSessionSync(apiSessions).connect(messages);
         connections.onChange(apiSessions::reconnected);
         new EdgeHello(settings, model).connect(messages);
-        new DataModelValidation(model, context.getSystem().executionContext()).connect(messages);
         sessions.ifPresent(s -> s.connect(messages));
         new RouterInspections(links, forwarder, model, connections, edge, tunneler)
                 .all()
@@ -290,6 +289,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                 .on("metrics:prometheus", metrics::json)
                 .connect(messages);
         LinkRegistry.connect(linkRegistry, connections, messages, model);
+        if (settings.followsDataModel()) {
         ActorRef<DataModelSubscription.Command> subscription = context.spawn(
                 Behaviors.supervise(DataModelSubscription.create(
                                 connections,
@@ -298,6 +298,10 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                         .onFailure(SupervisorStrategy.restart()),
                 "data-model");
         DataModelSubscription.connect(subscription, connections, messages);
+        new DataModelValidation(model, context.getSystem().executionContext()).connect(messages);
+} else {
+DataModelValidation.withoutModel(messages);
+}
         ActorRef<CertificateRenewal.Command> certificates = context.spawn(
                 Behaviors.supervise(CertificateRenewal.create(
                                 settings, start.certificates(), connections, messages, start.clock()))

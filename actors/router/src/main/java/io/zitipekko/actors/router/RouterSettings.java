@@ -400,4 +400,9 @@ public record RouterSettings(
             uris = List.copyOf(uris);
         }
     }
+
+    /** Whether this router decides about SDKs, its tunneler or other members of its fleet. Others do not get the data model. */
+    public boolean followsDataModel() {
+        return edge.isPresent() || tunnel.isPresent() || fleet.isPresent();
+    }
 }

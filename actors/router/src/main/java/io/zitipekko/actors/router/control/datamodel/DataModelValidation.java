@@ -33,6 +33,17 @@ public final class DataModelValidation {
                 ControlContentType.VALIDATE_DATA_STATE_REQUEST, (from, m) -> executor.execute(() -> validate(from, m)));
     }
 
+    /** Registers the handler of a router that has no model. It must not accept one as a repair, because no change would follow. */
+    public static void withoutModel(ControlMessages messages) {
+        messages.on(ControlContentType.VALIDATE_DATA_STATE_REQUEST, (from, request) -> from.channel()
+                .reply(
+                        Lane.LOW,
+                        request,
+                        ControlMessages.of(
+                                ControlContentType.VALIDATE_DATA_STATE_RESPONSE,
+                                RouterDataModelValidateResponse.getDefaultInstance())));
+    }
+
     private void validate(ControlMessages.From from, Message request) {
         DataModelLoad theirs = new DataModelLoad();
         boolean fix;
