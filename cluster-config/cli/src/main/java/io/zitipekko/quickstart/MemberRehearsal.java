@@ -28,6 +28,8 @@ final class MemberRehearsal {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final NetworkHome home;
+    /** The quickstart's own controller has the same name as the first one here. */
+    private final List<AgentFolder> others = agents();
 
     private MemberRehearsal(Path folder) {
         int port = FreePorts.neighbors(NetworkHome.ports(CONTROLLERS, 1));
@@ -56,22 +58,21 @@ final class MemberRehearsal {
         return ControllerNode.start(ControllerFileReader.read(home.controllerFile(controller), clock), clock);
     }
 
-    private static void call(int controller, MemberCall call) {
+    private void call(int controller, MemberCall call) {
         AgentSocket.call(agent(controller), call, PATIENCE);
     }
 
     /** Waits until the controller takes calls. */
-    private static AgentFolder agent(int controller) {
+    private AgentFolder agent(int controller) {
         String name = NetworkHome.controllerName(controller);
         List<AgentFolder> found = new ArrayList<>();
-        LocalNetwork.awaitUntil(name + " answers", PATIENCE, () -> {
-            try {
-                return found.add(
-                        AgentFolder.of(Optional.of(ProcessHandle.current().pid()), Optional.of(name), true));
-            } catch (NodeException notYet) {
-                return false;
-            }
-        });
+        LocalNetwork.awaitUntil(name + " answers", PATIENCE, () -> found.addAll(agents().stream()
+                .filter(agent -> agent.nodeId().equals(name) && !others.contains(agent))
+                .toList()));
         return found.get(0);
+    }
+
+    private static List<AgentFolder> agents() {
+        return AgentFolder.ofProcess(ProcessHandle.current().pid());
     }
 }

@@ -158,9 +158,14 @@ public record AgentFolder(Path path, long pid, String nodeId) {
 
     /** The folder of the controller with this process id; empty when it does not answer commands yet. */
     public static Optional<AgentFolder> running(long pid) {
+        return ofProcess(pid).stream().findFirst();
+    }
+
+    /** The folders of all controllers in one process that answer commands. */
+    public static List<AgentFolder> ofProcess(long pid) {
         return running().stream()
                 .filter(folder -> folder.pid() == pid && Files.exists(folder.socket()))
-                .findFirst();
+                .toList();
     }
 
     /** The user of this process, as files name it. */
@@ -215,8 +220,8 @@ public record AgentFolder(Path path, long pid, String nodeId) {
         throw new NodeException(
                 matching.isEmpty()
                         ? "no such controller runs here as this user (running: " + running
-                                + "): only controllers with cluster.pekko in their file answer this command"
-                                + (sendsPassword ? ", and root must name those of other users by --pid" : "")
+                                + "): start it, or run this command as its user"
+                                + (sendsPassword ? ". Root must name a controller of another user by --pid" : "")
                         : "several controllers run here: choose one with --app-id or --pid (running: " + running + ")");
     }
 }

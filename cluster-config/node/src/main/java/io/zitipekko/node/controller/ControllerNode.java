@@ -72,8 +72,8 @@ public final class ControllerNode {
     private final List<EventOutput> events;
 
     private final Path dataDir;
-    /** Answers commands about members; empty for a lone controller. */
-    private final Optional<AgentSocket> agent;
+    /** Answers our {@code agent} commands. */
+    private final AgentSocket agent;
     /** Answers OpenZiti's command line. */
     private final Optional<ProcessSocket> process;
 
@@ -86,7 +86,7 @@ public final class ControllerNode {
             ControllerListeners listeners,
             List<EventOutput> events,
             Path dataDir,
-            Optional<AgentSocket> agent,
+            AgentSocket agent,
             Optional<ProcessSocket> process,
             FabricFiles fabric) {
         this.agent = agent;
@@ -153,17 +153,14 @@ public final class ControllerNode {
                         ControllerContext context = controller.running().context();
                         member.ifPresent(
                                 one -> PreferredLeader.watch(controller.system(), context.model(), context.cluster()));
+MemberCalls calls = member.isPresent() ? member.get() : new LoneController(file, context);
                         ControllerNode node = new ControllerNode(
                                 controller,
                                 listeners,
                                 events,
                                 file.dataDir(),
-                                member.map(calls ->
-                                        AgentSocket.open(file.settings().nodeId(), calls)),
-                                openProcess(
-                                        file,
-                                        member.<MemberCalls>map(calls -> calls)
-                                                .orElseGet(() -> new LoneController(file, context))),
+AgentSocket.open(file.settings().nodeId(), calls),
+openProcess(file, calls),
                                 Objects.requireNonNull(fabric.get()));
                         // Clients and routers that still use it must go to a member. The one that asked for the removal
                         // gets its answer first.
@@ -307,7 +304,7 @@ public final class ControllerNode {
         } catch (Exception e) {
             LOG.warn("{}", Explanation.of(e));
         }
-        agent.ifPresent(AgentSocket::close);
+        agent.close();
         process.ifPresent(ProcessSocket::close);
         return listeners
                 .close()

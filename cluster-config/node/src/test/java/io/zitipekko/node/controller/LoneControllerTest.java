@@ -1,5 +1,10 @@
 package io.zitipekko.node.controller;
 
+import org.junit.jupiter.api.parallel.Isolated;
+import io.zitipekko.node.cluster.AgentSocket;
+import io.zitipekko.node.cluster.AgentFolder;
+import java.time.Duration;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A controller without others answers OpenZiti's commands for a cluster as a cluster of one. */
+@Isolated("finds the controller by a name that those of other tests have, too")
 class LoneControllerTest {
     @TempDir
     Path folder;
@@ -24,9 +30,7 @@ class LoneControllerTest {
         home.prepare();
         try (LocalNetwork network = new LocalNetwork(home)) {
             network.startController();
-            LoneController lone = new LoneController(
-                    ControllerFileReader.read(home.controllerFile()),
-                    network.controller().context());
+            AgentFolder lone = AgentFolder.of(Optional.of(ProcessHandle.current().pid()), Optional.of(ControllerFileReader.read(home.controllerFile()).settings().nodeId()), true);
 
             JsonNode members = answer(lone, new MemberCall.ListMembers());
             assertThat(members).hasSize(1);
@@ -42,7 +46,7 @@ class LoneControllerTest {
         }
     }
 
-    private static JsonNode answer(LoneController lone, MemberCall call) {
-        return lone.answer(call).toCompletableFuture().join();
+    private static JsonNode answer(AgentFolder lone, MemberCall call) {
+        return AgentSocket.call(lone, call, Duration.ofMinutes(1));
     }
 }
