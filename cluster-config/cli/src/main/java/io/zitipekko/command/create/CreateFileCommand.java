@@ -35,7 +35,8 @@ public final class CreateFileCommand {
         Path file = Path.of("");
 
         void write(String text) {
-            if (file.toString().isEmpty()) {
+            // OpenZiti's scripts name the default.
+            if (file.toString().isEmpty() || file.toString().equalsIgnoreCase("stdout")) {
                 System.out.print(text);
                 return;
             }

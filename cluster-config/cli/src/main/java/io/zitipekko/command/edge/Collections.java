@@ -5,6 +5,12 @@ import java.util.Map;
 
 /** Finds the collection of the management API for a kind of entity that the user typed: singular, plural or OpenZiti's short form. */
 final class Collections {
+    /** The kinds that the help names. */
+    static final String LISTED = "api-sessions, auth-policies, authenticators, cas, config-types, configs, controllers,"
+            + " edge-router-policies, edge-routers, enrollments, ext-jwt-signers, identities, posture-checks,"
+            + " revocations, service-edge-router-policies, service-policies, services, sessions, summary,"
+            + " terminators, transit-routers";
+
     private static final Map<String, String> SHORT = Map.of(
             "er", "edge-routers",
             "erp", "edge-router-policies",

@@ -277,7 +277,7 @@ final class CreateCommand {
         int cost;
 
         @Option(
-                names = {"-p", "--precedence"},
+                names = {"-p", "--precedence"}, converter = Choice.Precedence.class,
                 description =
                         "Precedence: default, required or failed. Dials use required ones first and failed ones last.")
         String precedence = "default";

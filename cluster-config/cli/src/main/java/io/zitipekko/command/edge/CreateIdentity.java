@@ -59,7 +59,7 @@ final class CreateIdentity extends Creation.Tagged {
     String authPolicy = "";
 
     @Option(
-            names = {"-p", "--default-hosting-precedence"},
+            names = {"-p", "--default-hosting-precedence"}, converter = Choice.Precedence.class,
             description = "Precedence of the services that it hosts: default, required or failed.")
     String precedence = "";
 

@@ -41,12 +41,21 @@ import picocli.CommandLine.Parameters;
 public final class EdgeCommand {
     private EdgeCommand() {}
 
-    @Command(name = "list", aliases = "ls", description = "List entities, e.g. identities, services, edge-routers.")
+    @Command(name = "list", aliases = "ls", description = "List entities, e.g. identities, services, edge-routers.",
+            customSynopsis = {
+                "${COMMAND-FULL-NAME} [-j] TYPE [FILTER]",
+                "   or: ${COMMAND-FULL-NAME} [-j] TYPE RELATED NAME [FILTER]"
+            },
+            footer = {
+                "",
+                "The second form lists what belongs to one entity, e.g. 'identity services alice' or 'service"
+                        + " terminators web'."
+            })
     static final class ListEntities implements Runnable {
         @Parameters(
                 index = "0",
                 paramLabel = "TYPE",
-                description = "Kind of entity, e.g. services. All collections of the management API work.")
+                description = "One of " + Collections.LISTED + ".")
         String type = "";
 
         @Parameters(
@@ -59,15 +68,13 @@ public final class EdgeCommand {
         @Parameters(
                 index = "2",
                 arity = "0..1",
-                paramLabel = "NAME",
-                description = "With three words, e.g. 'identity services alice': what belongs to one entity.")
+hidden = true)
         String owner = "";
 
         @Parameters(
                 index = "3",
                 arity = "0..1",
-                paramLabel = "FILTER",
-                description = "Filter of that list, e.g. 'true limit none'.")
+hidden = true)
         String ownFilter = "";
 
         @Option(

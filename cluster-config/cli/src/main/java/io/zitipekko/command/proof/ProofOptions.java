@@ -45,10 +45,10 @@ public final class ProofOptions {
             description = "File with a token (JWT) of an identity provider.")
     Path tokenFile = Path.of("");
 
-    @Option(names = "--browser", description = "Get such a token: log in at the identity provider with a browser.")
+    @Option(names = "--browser", description = "Log in at an identity provider with a browser.")
     boolean browser;
 
-    @Option(names = "--device", description = "Get such a token: log in on another device and type a code there.")
+    @Option(names = "--device", description = "Log in at an identity provider on another device, by typing a code there.")
     boolean device;
 
     @Option(

@@ -1,5 +1,6 @@
 package io.zitipekko.command.watch;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Table;
@@ -12,10 +13,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code fabric list}: the links, circuits and routers of the moment. The command and its collections have OpenZiti's names. */
-@Command(name = "list", aliases = "ls", description = "List the links, circuits or routers of the moment.")
+/** {@code fabric list}: the current links, circuits, routers, services and terminators. The command and its collections have OpenZiti's names. */
+@Command(name = "list", aliases = "ls", description = "List links, circuits, routers, services or terminators.")
 public final class ListCommand implements Runnable {
-    @Parameters(index = "0", paramLabel = "TYPE", description = "links, circuits or routers.")
+    private static final String TYPES = "links, circuits, routers, services or terminators";
+
+    @Parameters(index = "0", paramLabel = "TYPE", description = TYPES + ".")
     String type = "";
 
     @Parameters(
@@ -32,9 +35,9 @@ public final class ListCommand implements Runnable {
 
     @Override
     public void run() {
-        if (!List.of("links", "circuits", "routers").contains(type)) {
+        if (!List.of("links", "circuits", "routers", "services", "terminators").contains(type)) {
             throw new CommandFailure(
-                    "'" + type + "' (expected: links, circuits or routers; 'edge list' has the other kinds)");
+                    "'" + type + "' (expected: " + TYPES + "; 'edge list' has the other kinds)");
         }
         JsonNode answer = SavedLogin.load().client().listFabric(type, filter);
         if (json) {
@@ -53,8 +56,18 @@ public final class ListCommand implements Runnable {
         return switch (type) {
             case "links" -> links(data);
             case "circuits" -> circuits(data);
+            case "services" -> columns(data, new Table("ID", "NAME", "STRATEGY"), "/id", "/name", "/terminatorStrategy");
+            case "terminators" -> columns(data, new Table("ID", "SERVICE", "ROUTER", "BINDING", "ADDRESS", "INSTANCE", "COST", "PRECEDENCE"),
+                    "/id", "/service/name", "/router/name", "/binding", "/address", "/instanceId", "/cost", "/precedence");
             default -> routers(data);
         };
+    }
+
+    private static Table columns(JsonNode entities, Table table, String... fields) {
+        for (JsonNode entity : entities) {
+            table.add(Stream.of(fields).map(field -> entity.at(field).asText("")).toArray(String[]::new));
+        }
+        return table;
     }
 
     private static Table links(JsonNode links) {

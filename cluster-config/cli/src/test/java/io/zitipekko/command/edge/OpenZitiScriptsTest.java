@@ -35,6 +35,50 @@ class OpenZitiScriptsTest {
     }
 
     @Test
+    void enumeratedValuesMayHaveAnyLetterCase() {
+        run("edge", "create", "posture-check", "os", "any-case", "-o", "macos:>=13.0.0");
+        run("edge", "create", "posture-check", "process", "lower-case", "windowsserver", "C:/agent.exe");
+        run("edge", "create", "posture-check", "domain", "upper-case", "-d", "CORP");
+        run("edge", "create", "posture-check", "mac", "with-dots", "-m", "001B.4411.3AB7");
+        run("edge", "create", "service-policy", "any-case", "dial", "--semantic", "allof");
+        run("edge", "create", "identity", "any-case", "-p", "Required");
+
+        assertThat(List.of(
+                        entity("posture-checks", "any-case").at("/operatingSystems/0/type"),
+                        entity("posture-checks", "lower-case").at("/process/osType"),
+                        entity("posture-checks", "upper-case").at("/domains/0"),
+                        entity("posture-checks", "with-dots").at("/macAddresses/0"),
+                        entity("service-policies", "any-case").at("/type"),
+                        entity("service-policies", "any-case").at("/semantic"),
+                        entity("identities", "any-case").at("/defaultHostingPrecedence")))
+                .map(JsonNode::asText)
+                .containsExactly("macOS", "WindowsServer", "corp", "001b44113ab7", "Dial", "AllOf", "required");
+    }
+
+    @Test
+    void theOutputOfAConfigFileMayBeNamedStdout() {
+        assertThat(printed("create", "config", "controller", "-o", "STDOUT")).startsWith("v: 3");
+    }
+
+    @Test
+    void theFabricListsTerminatorsAndServices() {
+        run("edge", "create", "service", "listed");
+        run("edge", "create", "edge-router", "lister");
+        run("edge", "create", "terminator", "listed", "lister", "tcp:localhost:80", "-p", "REQUIRED");
+
+        assertThat(printed("fabric", "list", "terminators"))
+                .containsPattern("listed +lister +\\S+ +tcp:localhost:80 .*required");
+        assertThat(printed("fabric", "list", "services")).containsPattern("listed +smartrouting");
+    }
+
+    @Test
+    void eachKindInTheHelpOfListCanBeListed() {
+        for (String kind : Collections.LISTED.split(", ")) {
+            run("edge", "list", kind);
+        }
+    }
+
+    @Test
     void aDeletionWithoutAConditionIsRefused() {
         run("edge", "create", "service", "spared");
 

@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.access;
 
+import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
@@ -77,14 +78,14 @@ public final class AuthorityCommands {
         String names;
 
         @Option(
-                names = {"-l", "--location"},
+                names = {"-l", "--location"}, converter = Choice.ExternalIdClaim.class,
                 description =
                         "Part of a certificate with the identity's external id: COMMON_NAME, SAN_URI or SAN_EMAIL.")
         @Nullable
         String location;
 
         @Option(
-                names = {"-m", "--matcher"},
+                names = {"-m", "--matcher"}, converter = Choice.ExternalIdClaim.class,
                 description =
                         "Values to use from that part: ALL, or only those with a certain PREFIX, SUFFIX or SCHEME.")
         @Nullable
@@ -97,7 +98,7 @@ public final class AuthorityCommands {
         String matcherCriteria;
 
         @Option(
-                names = {"-p", "--parser"},
+                names = {"-p", "--parser"}, converter = Choice.ExternalIdClaim.class,
                 description = "NONE uses a value as it is, SPLIT divides it.")
         @Nullable
         String parser;

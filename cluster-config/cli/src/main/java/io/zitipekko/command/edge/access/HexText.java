@@ -11,7 +11,7 @@ record HexText(String what, int digits) {
     static final HexText MAC = new HexText("MAC address", 12);
 
     String clean(String text) {
-        String clean = text.replaceAll("[:\\s-]", "").toLowerCase(Locale.ROOT);
+        String clean = text.replaceAll("[:.\\s-]", "").toLowerCase(Locale.ROOT);
         if (!clean.matches("[0-9a-f]{" + digits + "}")) {
             throw new CommandFailure("'" + text + "' is no " + what + " (expected: " + digits + " hexadecimal digits)");
         }

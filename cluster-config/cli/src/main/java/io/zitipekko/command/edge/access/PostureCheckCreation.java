@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.access;
 
+import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
@@ -94,7 +95,7 @@ public final class PostureCheckCreation {
     static final class OfProgram extends Check {
         @Parameters(
                 index = "1",
-                paramLabel = "OS",
+                paramLabel = "OS", converter = Choice.OperatingSystem.class,
                 description = "Operating system: Linux, macOS, Windows or WindowsServer.")
         String system = "";
 
@@ -118,11 +119,11 @@ public final class PostureCheckCreation {
     static final class OfPrograms extends Check {
         @Parameters(
                 index = "1",
-                paramLabel = "AllOf|AnyOf",
+                paramLabel = "AllOf|AnyOf", converter = Choice.Semantic.class,
                 description = "AllOf: the device runs all programs. AnyOf: one is enough.")
         String semantic = "";
 
-        @Parameters(index = "2", split = ",", paramLabel = "OS,…", description = "Operating system of each program.")
+        @Parameters(index = "2", split = ",", paramLabel = "OS,…", converter = Choice.OperatingSystem.class, description = "Operating system of each program.")
         List<String> systems = List.of();
 
         @Parameters(index = "3", split = ",", paramLabel = "PATH,…", description = "Absolute path of each program.")

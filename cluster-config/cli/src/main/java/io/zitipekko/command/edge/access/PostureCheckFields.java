@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge.access;
 
+import java.util.Locale;
+import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.edge.Given;
@@ -38,7 +40,7 @@ interface PostureCheckFields {
                 for (String system : systems) {
                     String[] parts = system.strip().split(":");
                     ArrayNode versions =
-                            list.addObject().put("type", parts[0].strip()).putArray("versions");
+                            list.addObject().put("type", new Choice.OperatingSystem().convert(parts[0])).putArray("versions");
                     for (int i = 1; i < parts.length; i++) {
                         versions.add(parts[i].strip());
                     }
@@ -62,7 +64,7 @@ interface PostureCheckFields {
 
         @Override
         public void addTo(ObjectNode body) {
-            new Given(body).put("domains", domains);
+            new Given(body).put("domains", domains == null ? null : domains.stream().map(domain -> domain.toLowerCase(Locale.ROOT)).toList());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.access;
 
+import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.Change;
@@ -100,7 +101,7 @@ public final class SignerCommands {
         List<String> scopes;
 
         @Option(
-                names = "--target-token",
+                names = "--target-token", converter = Choice.TargetToken.class,
                 paramLabel = "ACCESS|ID",
                 description = "Kind of token that the network accepts: access token or ID token (default: ACCESS).")
         @Nullable

@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.update;
 
+import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Creation;
@@ -48,7 +49,7 @@ final class UpdateIdentity extends Change.Tagged {
     Integer cost;
 
     @Option(
-            names = {"-p", "--default-hosting-precedence"},
+            names = {"-p", "--default-hosting-precedence"}, converter = Choice.Precedence.class,
             description = "Precedence of the services that it hosts: default, required or failed.")
     @Nullable
     String precedence;

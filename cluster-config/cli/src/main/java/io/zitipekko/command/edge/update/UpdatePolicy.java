@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.update;
 
+import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code edge update} for the three kinds of policy that connect identities, services and edge routers. */
 abstract class UpdatePolicy extends Change.Tagged {
     @Option(
-            names = {"-s", "--semantic"},
+            names = {"-s", "--semantic"}, converter = Choice.Semantic.class,
             description = "AnyOf: an entity needs one of the listed attributes. AllOf: it needs all.")
     @Nullable
     String semantic;

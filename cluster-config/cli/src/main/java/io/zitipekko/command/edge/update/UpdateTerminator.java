@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.update;
 
+import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
@@ -29,7 +30,7 @@ final class UpdateTerminator extends Change.Tagged {
     Integer cost;
 
     @Option(
-            names = {"-p", "--precedence"},
+            names = {"-p", "--precedence"}, converter = Choice.Precedence.class,
             description = "Precedence: default, required or failed.")
     @Nullable
     String precedence;
