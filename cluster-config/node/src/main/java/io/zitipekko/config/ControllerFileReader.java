@@ -94,8 +94,7 @@ public final class ControllerFileReader {
     }
 
     private static ControllerFile read(Path file, Function<String, String> environment, Clock clock) {
-        return NodeFiles.naming(
-                file, () -> new ControllerFileReader(file, YamlFile.load(file, environment), clock).read());
+        return YamlFile.read(file, environment, root -> new ControllerFileReader(file, root, clock).read());
     }
 
     private ControllerFile read() {

@@ -26,16 +26,6 @@ final class NodeFiles {
         return warnings;
     }
 
-    /** Reads a file. Each error names it. */
-    static <T> T naming(Path file, Supplier<T> reading) {
-        try {
-            return reading.get();
-        } catch (ConfigException e) {
-            String reason = String.valueOf(e.getMessage());
-            throw reason.startsWith(file.toString()) ? e : new ConfigException(file + ": " + reason, e);
-        }
-    }
-
     static void requireVersion(Section root, Path file) {
         int v = root.integer("v", 0, Integer.MAX_VALUE)
                 .orElseThrow(() -> new ConfigException(file + ": v is missing (expected: v: " + VERSION + ")"));

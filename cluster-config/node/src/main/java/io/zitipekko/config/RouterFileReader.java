@@ -49,8 +49,8 @@ public final class RouterFileReader {
 
     /** Reads the parts for enrollment. Needs no certificates. */
     public static RouterFile readForEnrollment(Path file) {
-        return NodeFiles.naming(file, () -> {
-            RouterFileReader reader = new RouterFileReader(file, YamlFile.load(file, System.getenv()::get));
+        return YamlFile.read(file, System.getenv()::get, root -> {
+            RouterFileReader reader = new RouterFileReader(file, root);
             NodeFiles.requireVersion(reader.root, file);
             return reader.basics();
         });
@@ -76,8 +76,8 @@ public final class RouterFileReader {
 
     private static RouterSettings readForRun(
             Path file, Function<String, String> environment, List<String> warnings, Clock clock) {
-        return NodeFiles.naming(file, () -> {
-            RouterFileReader reader = new RouterFileReader(file, YamlFile.load(file, environment));
+        return YamlFile.read(file, environment, root -> {
+            RouterFileReader reader = new RouterFileReader(file, root);
             RouterSettings settings = reader.settings(clock);
             reader.warnings.addAll(NodeFiles.withoutEffect(reader.root, file));
             warnings.addAll(reader.warnings);

@@ -1,5 +1,7 @@
 package io.zitipekko.config;
 
+import org.yaml.snakeyaml.reader.ReaderException;
+import java.util.Optional;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
@@ -44,22 +46,56 @@ final class YamlFile {
     }
 
     static Section load(Path file, Function<String, String> environment) {
+        return read(file, environment, root -> root);
+    }
+
+    /** Reads the file with {@code reader}. Each error names the file, and an invisible character that may be its cause. */
+    static <T> T read(Path file, Function<String, String> environment, Function<Section, T> reader) {
+        String text = text(file);
+        Optional<String> oddSpace = OddSpaces.in(text);
         try {
-            PlainYaml yaml = new PlainYaml();
-            for (Object document : yaml.documents(SavedText.read(file, MAX_BYTES))) {
-                if (document instanceof Map<?, ?> map) {
-                    return new Section(
-                            "", (Map<?, ?>) new YamlFile(file, environment).replaced(map, 0), yaml.repeated());
-                }
-                break;
-            }
-            throw new ConfigException(file + ": not a node file (expected: a YAML map with 'v: 3')");
+            return reader.apply(new YamlFile(file, environment).parse(text, oddSpace));
+        } catch (ConfigException e) {
+            String reason = String.valueOf(e.getMessage());
+            throw new ConfigException(
+                    (reason.startsWith(file.toString()) ? reason : file + ": " + reason)
+                            + oddSpace.map(hint -> "; " + hint).orElse(""),
+                    e);
+        }
+    }
+
+    private static String text(Path file) {
+        try {
+            return SavedText.read(file, MAX_BYTES);
         } catch (NoSuchFileException e) {
             throw new ConfigException(file + ": no such file", e);
         } catch (IOException e) {
             throw new ConfigException(file + " cannot be read: " + Explanation.of(e), e);
+        }
+    }
+
+    private Section parse(String text, Optional<String> oddSpace) {
+        try {
+            PlainYaml yaml = new PlainYaml();
+            for (Object document : yaml.documents(text)) {
+                if (document instanceof Map<?, ?> map) {
+                    return new Section(
+                            "",
+                            (Map<?, ?>) replaced(map, 0),
+                            Stream.concat(oddSpace.stream(), yaml.repeated().stream()).toList());
+                }
+                break;
+            }
+            throw new ConfigException(file + ": not a node file (expected: a YAML map with 'v: 3')");
         } catch (MarkedYAMLException e) {
             throw new ConfigException(file + ": not YAML: " + place(e) + e.getProblem(), e);
+        } catch (ReaderException e) {
+            // The exception's own position counts from the start of a buffer.
+            long line = 1 + text.codePoints().takeWhile(c -> c != e.getCodePoint()).filter(c -> c == '\n').count();
+            throw new ConfigException(
+                    file + ": not YAML: line " + line + " has " + OddSpaces.name(e.getCodePoint())
+                            + ", which is not allowed even in a comment: remove it",
+                    e);
         } catch (YAMLException e) {
             throw new ConfigException(file + ": not YAML: " + Explanation.of(e), e);
         }

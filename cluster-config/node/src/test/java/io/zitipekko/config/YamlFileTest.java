@@ -73,6 +73,18 @@ final class YamlFileTest {
     }
 
     @Test
+    void anInvisibleCharacterIsNamedWithItsLine() throws IOException {
+        refused(() -> load("v: 3\nctrl:\u00a0x\nedge: y\n"), "line 2 has the character U+00A0 (no-break space)");
+        refused(() -> load("v: 3\n" + "# filler\n".repeat(500) + "# \u001b[0m\n"), "line 502", "U+001B");
+        assertThat(load("v: 3\nctrl:\n\u00a0\u00a0a: 1\n").warnings().get(0)).contains("line 3", "U+00A0");
+        refused(
+                () -> YamlFile.read(folder.resolve("node.yml"), name -> null, root -> root.requiredSection("ctrl")),
+                "ctrl is missing",
+                "line 3");
+        assertThat(OddSpaces.in("name: a\u00a0b # c:\u00a0d\n# \u00a0\n")).isEmpty();
+    }
+
+    @Test
     void refusesRecursiveAndHugeAliases() {
         StringBuilder bomb = new StringBuilder("a0: &a0 [x, x, x, x]\n");
         for (int i = 1; i < 12; i++) {

@@ -37,7 +37,7 @@ public final class Section {
         this(path, values, List.of());
     }
 
-    /** @param repeated keys that occur twice in the file, each with its line */
+    /** @param repeated warnings about lines of the file, such as keys that occur twice */
     public Section(String path, Map<?, ?> values, List<String> repeated) {
         this.path = path;
         this.repeated = List.copyOf(repeated);

@@ -61,6 +61,19 @@ public record ClientHello(
         }
     }
 
+    private static String otherProtocol(ByteBuffer in) {
+        String start = StandardCharsets.ISO_8859_1
+                .decode(in.slice(in.position(), Math.min(in.remaining(), 12)))
+                .toString();
+        // Versions 1 and 2.
+        if (start.startsWith("PROXY ") || start.equals("\r\n\r\n\0\r\nQUIT\n")) {
+            return "the peer sends a PROXY protocol header, which is not supported: turn it off at the load balancer";
+        }
+        return start.matches("(?s)(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) .*")
+                ? "the peer does not speak TLS: it sends plain HTTP (expected: https://)"
+                : "the peer does not speak TLS: its first record is not a handshake";
+    }
+
     /** Joins the handshake message from its records, without its header. Null while incomplete. */
     private static @Nullable ByteBuffer reassemble(ByteBuffer in) throws RefusedClientHelloException {
         byte[] joined = new byte[0];
@@ -68,7 +81,7 @@ public record ClientHello(
             if ((in.get(in.position()) & 0xff) != HANDSHAKE_RECORD) {
                 throw new RefusedClientHelloException(
                         TlsAlert.UNEXPECTED_MESSAGE,
-                        "the peer does not speak TLS: its first record is not a handshake");
+                        otherProtocol(in));
             }
             if (in.remaining() < RECORD_HEADER) {
                 return null;

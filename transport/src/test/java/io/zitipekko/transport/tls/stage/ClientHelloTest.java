@@ -1,5 +1,6 @@
 package io.zitipekko.transport.tls.stage;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -92,6 +93,17 @@ public final class ClientHelloTest {
         assertRefused(new byte[] {22, 3, 1, 0, 4, 2, 0, 0, 0}, TlsAlert.UNEXPECTED_MESSAGE);
         assertRefused(new byte[] {22, 3, 1, 0, 4, 1, (byte) 0xff, 0, 0}, TlsAlert.UNEXPECTED_MESSAGE);
         assertRefused(new byte[] {22, 3, 1, 0, 6, 1, 0, 0, 2, 3, 3}, TlsAlert.DECODE_ERROR);
+    }
+
+    @Test
+    void namesTheProtocolThatComesInPlaceOfTls() {
+        Map.of(
+                        "PROXY TCP4 127.0.0.1 127.0.0.1 1 2\r\n", "PROXY protocol",
+                        "\r\n\r\n\0\r\nQUIT\n!", "PROXY protocol",
+                        "GET / HTTP/1.1\r\n", "plain HTTP",
+                        "P", "not a handshake")
+                .forEach((sent, cause) -> assertThatThrownBy(() -> ClientHello.parse(StandardCharsets.US_ASCII.encode(sent)))
+                        .hasMessageContaining(cause));
     }
 
     @Test

@@ -156,7 +156,8 @@ class ControlAcceptanceTest {
         router.connect();
         FakeChannel first = router.channel();
 
-        assertThat(router.hello()).isInstanceOf(HelloAnswer.Drop.class);
+        assertThat(router.hello()).isInstanceOfSatisfying(HelloAnswer.Drop.class, drop -> assertThat(drop.reason())
+                .contains("already connected from", "two routers run with the same identity"));
 
         network.clock.advance(Duration.ofMinutes(2));
         Hello hello = new Hello("r1", router.helloHeaders().build());

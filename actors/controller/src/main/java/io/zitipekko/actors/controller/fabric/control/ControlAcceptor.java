@@ -125,12 +125,13 @@ public final class ControlAcceptor implements ChannelAcceptor {
             return new HelloAnswer.Drop("no usable router id");
         }
         RouterId id = new RouterId(hello.token());
+        Optional<String> refusal = refusal(id, identity);
         if (opensChannel(headers)
                 && state.routers()
                         .connectedWithin(id, state.settings().network().routerConnectChurnLimit(), state.now())) {
-            return new HelloAnswer.Drop("the router is connected, and that connection is young");
+            return new HelloAnswer.Drop(refusal.or(() -> state.routers().get(id).map(ControlAcceptor::secondConnection))
+                    .orElse("the router was connected a moment ago"));
         }
-        Optional<String> refusal = refusal(id, identity);
         if (refusal.isPresent()) {
             return opensChannel(headers)
                             && state.routers().dismissals().isDue(id, identity.fingerprint(), record(id), state.now())
@@ -140,6 +141,12 @@ public final class ControlAcceptor implements ChannelAcceptor {
         // Each underlay proves the certificate that the router enrolled last, so the id is enough. After a renewal, the
         // old and the new certificate belong to the same router.
         return new HelloAnswer.Accept(id.value(), resultHeaders());
+    }
+
+    /** A router that has lost its channel also comes here, if it noticed that before the controller did. */
+    private static String secondConnection(ConnectedRouter first) {
+        return "it is already connected from " + first.remoteAddress()
+                + ". If this repeats, two routers run with the same identity: stop one, and enroll it as a new router";
     }
 
     private Optional<EdgeRouter> record(RouterId id) {
@@ -191,6 +198,8 @@ public final class ControlAcceptor implements ChannelAcceptor {
         Optional<ConnectedRouter> older = state.routers().register(router);
         if (older.isPresent()) {
             // Close both. The router dials again and finds no other channel (protocol/03 section 6.2).
+            Routers.LOG.warn(
+                    "{} connects from {}, but {}", router, router.remoteAddress(), secondConnection(older.get()));
             older.get().close("the router connected a second time");
             channel.close("the router is still connected");
             return new Refused();
