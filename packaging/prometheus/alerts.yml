@@ -78,7 +78,7 @@ groups:
         annotations:
           summary: "{{ $value | humanize }} log-ins a second fail ({{ $labels.method }})"
       - alert: ZitiLinkSlow
-        expr: max by (source_entity_id) (ziti_link_latency_bucket{le="0.50"}) > 5e8
+        expr: max by (source_entity_id) (ziti_link_latency_bucket{le=~"0.50?"}) > 5e8
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -18,6 +18,9 @@ final class ApiPaths {
     /** C SDKs of the releases 1.1.0 to 1.4.4 leave out the first segment, {@code oidc}. */
     private static final List<String> OPENID = List.of(".well-known", "openid-configuration");
 
+    /** APIs that a config file may leave out, and whose binding is named like their path. */
+    private static final Set<String> OPTIONAL = Set.of("metrics", "health-checks", "fabric");
+
     private static final int MAX_PARAMETERS = 100;
 
     private ApiPaths() {}
@@ -50,6 +53,20 @@ final class ApiPaths {
         return claimed.contains(first) || first.equals("edge") || first.equals("fabric") || first.equals(".well-known")
                 ? clean
                 : join(CLIENT, clean);
+    }
+
+    /**
+     * Says why nothing answers at a path.
+     *
+     * @param raw the path as sent
+     * @param resolved the path that was looked up
+     */
+    static String notFound(String raw, String resolved, Set<String> claimed) {
+        String first = clean(raw).stream().findFirst().orElse("");
+        return OPTIONAL.contains(first) && !claimed.contains(first)
+                ? "this web server does not offer /" + first + ": add '- binding: " + first
+                        + "' to its 'apis' in the config file, and restart the node"
+                : "path " + resolved + " was not found";
     }
 
     /** Splits the path before decoding, so that an encoded slash stays inside its segment. */

@@ -1,5 +1,8 @@
 package io.zitipekko.api.metrics;
 
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.id.EntityId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -44,6 +47,7 @@ public final class ControllerMetrics implements AutoCloseable {
     private final ControllerContext controller;
     private final NodeMeters meters;
     private final Timer dialTime;
+    private final ServiceFailures failures;
     private final Set<String> causes = ConcurrentHashMap.newKeySet();
     private final Map<String, MetricsEvent> reports = new ConcurrentHashMap<>();
     private final EventBus.Subscription subscription;
@@ -62,6 +66,7 @@ public final class ControllerMetrics implements AutoCloseable {
                 "Time until the authority ends that signs the certificates of identities and routers",
                 () -> authority.get().toSeconds());
         MeterRegistry registry = meters.registry();
+        this.failures = new ServiceFailures(registry);
         this.dialTime = Timer.builder("ziti.dial.time")
                 .description("Time to create a circuit")
                 .register(registry);
@@ -150,7 +155,14 @@ public final class ControllerMetrics implements AutoCloseable {
                     dialTime.record(circuit.creationTime());
                 }
             } else if (circuit.eventType().equals("failed") && !circuit.triedAgain()) {
-                dials(bounded(circuit.failureCause())).increment();
+                String result = bounded(circuit.failureCause());
+                dials(result).increment();
+                // The event has the service as it was addressed: with the instance before an '@'.
+                String id = circuit.serviceId().substring(circuit.serviceId().lastIndexOf('@') + 1);
+                Optional.of(id)
+                        .filter(EntityId::isPossible)
+                        .flatMap(known -> controller.model().view().get(Services.TYPE, new ServiceId(known)))
+                        .ifPresent(service -> failures.count(service.name(), result));
             }
         } else if (event instanceof AuthenticationEvent login) {
             logins(login.method(), login.eventType()).increment();
@@ -235,6 +247,8 @@ public final class ControllerMetrics implements AutoCloseable {
      */
     public String scrape(boolean times) {
         PrometheusText text = new PrometheusText();
+        failures.retain(name ->
+                controller.model().view().find(Services.TYPE, Services.BY_NAME, name).isPresent());
         forgetDisconnected();
         reports.values()
                 .forEach(

@@ -1,5 +1,12 @@
 package io.zitipekko.api.metrics;
 
+import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.entity.ServiceBuilder;
+import io.zitipekko.actors.model.entity.Service;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.ControllerContext;
@@ -32,7 +39,8 @@ import org.junit.jupiter.api.Test;
 class ControllerMetricsTest {
     private final WithoutLeader model = new WithoutLeader(InMemoryModel.create());
 
-    private String scrape() {
+    private String scrape(Event... happened) {
+        EventBus events = new EventBus();
         ControllerSettings settings = ControllerSettings.of("ctrl-1", () -> null, "test", null, null, null, null);
         try (ControllerMetrics metrics = ControllerMetrics.start(
                 new ControllerContext(
@@ -42,10 +50,11 @@ class ControllerMetricsTest {
                         new StubFabric(model),
                         null,
                         null,
-                        new EventBus(),
+events,
                         Clock.systemUTC()),
                 () -> Duration.ofDays(90),
                 () -> Duration.ofDays(900))) {
+            List.of(happened).forEach(events::publish);
             return metrics.scrape(false);
         }
     }
@@ -83,6 +92,39 @@ class ControllerMetricsTest {
                 .singleElement()
                 .asString()
                 .containsPattern(" 1(\\.0)?$");
+    }
+
+    @Test
+    void aFailedDialNamesItsService() {
+        Service wiki = ServiceBuilder.builder()
+                .id(new ServiceId("s1"))
+                .meta(Entity.Meta.created(Instant.EPOCH, Map.of()))
+                .name("wiki")
+                .build();
+        model.propose(new Proposal(List.of(new Change.Put<>(Services.TYPE, wiki, null)), Proposal.Author.CONTROLLER))
+                .toCompletableFuture()
+                .join();
+
+        String text = scrape(new CircuitEvent(
+                Instant.EPOCH, "failed", "c1", "alice", "east@s1", null, List.of(), List.of(), "NO_TERMINATORS", null, Map.of(), null, false));
+
+        assertThat(text)
+                .containsPattern("ziti_service_dial_failures_total\\{result=\"NO_TERMINATORS\",service=\"wiki\".* 1")
+                .containsPattern("ziti_dials_total\\{result=\"NO_TERMINATORS\",source_id=\"ctrl-1\"} 1");
+    }
+
+    @Test
+    void failingServicesHaveABoundedNumberOfSeries() {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        ServiceFailures failures = new ServiceFailures(registry);
+        for (int i = 0; i < ServiceFailures.MAX_SERIES + 7; i++) {
+            failures.count("service-" + i, "NO_PATH");
+        }
+
+        assertThat(registry.getMeters()).hasSize(ServiceFailures.MAX_SERIES + 1);
+        assertThat(registry.get("ziti.service.dial.failures").tag("service", "").counter().count()).isEqualTo(7);
+        failures.retain("service-1"::equals);
+        assertThat(registry.getMeters()).hasSize(2);
     }
 
     @Test

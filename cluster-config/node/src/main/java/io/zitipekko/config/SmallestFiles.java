@@ -60,6 +60,10 @@ public final class SmallestFiles {
                       - binding: edge-management
                       - binding: fabric
                       - binding: health-checks
+                      # Metrics for Prometheus. They name routers and services. Without scrapeCert,
+                      # everybody who reaches this port can read them.
+                      # - binding: metrics
+                      #   options: {scrapeCert: prometheus.pem}
                 """,
                 quoted(name + "-data"),
                 quoted(pki.resolve("intermediate-ca/certs/" + name + ".chain.pem")

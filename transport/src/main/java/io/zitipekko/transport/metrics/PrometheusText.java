@@ -19,7 +19,8 @@ public final class PrometheusText {
     private static final Map<String, String> PERCENTILES = new LinkedHashMap<>();
 
     static {
-        PERCENTILES.put("p50", "0.50");
+        // OpenZiti writes 0.50, which Prometheus 3 stores as 0.5 because the type is histogram there.
+        PERCENTILES.put("p50", "0.5");
         PERCENTILES.put("p75", "0.75");
         PERCENTILES.put("p95", "0.95");
         PERCENTILES.put("p99", "0.99");

@@ -39,6 +39,7 @@ final class PrometheusTextTest {
                         "ziti_link_latency_bucket{sourceRouterId=\"r1\",source_id=\"r1\",source_entity_id=\"l1\",le=\"0.95\"}"
                                 + " 7500000.0",
                         "ziti_link_tx_bytesrate{sourceRouterId=\"r1\",source_id=\"r1\",source_entity_id=\"l1\"} 12.5");
+        assertThat(lines).anyMatch(line -> line.contains("le=\"0.5\""));
         assertThat(lines.stream().filter(line -> line.startsWith("# TYPE"))).doesNotHaveDuplicates();
     }
 

@@ -282,6 +282,7 @@ class ApiServerTest {
         assertError(get("/nope"), 404, "NOT_FOUND");
         assertThat(json(get("/nope")).at("/error/cause/message").asText())
                 .isEqualTo("path /edge/client/v1/nope was not found");
+        assertThat(json(get("/metrics")).at("/error/cause/message").asText()).contains("add '- binding: metrics'");
         assertError(send(request("/version").DELETE()), 405, "METHOD_NOT_ALLOWED");
     }
 
