@@ -26,13 +26,15 @@ import org.jspecify.annotations.Nullable;
  *   <li>emits data as it arrives, and each chunk of answers as one binary message
  *   <li>back-pressures each direction when its output does. Of pings that arrive meanwhile only the last is answered
  *   <li>completes when the client closes the websocket or asks for something else than a websocket, and after the end of the answers
- *   <li>fails on an invalid frame, on a late upgrade, and when the client is silent for longer than {@link WebSocketOptions#pongTimeout}
+ *   <li>answers an invalid frame with a Close frame, and fails {@code data}
+ *   <li>fails on a late upgrade, and when the client is silent for longer than {@link WebSocketOptions#pongTimeout}
  *   <li>cancels when it completes
  * </ul>
  */
 public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
     private static final ByteString PING_CONTENT = ByteString.fromString("keepalive");
     private static final ByteString NORMAL_END = ByteString.fromArray(new byte[] {3, (byte) 0xe8});
+    private static final ByteString PROTOCOL_ERROR = ByteString.fromArray(new byte[] {3, (byte) 0xea});
     private static final String END_OF_HEAD = "\r\n\r\n";
 
     private final Inlet<ByteString> received = Inlet.create("WebSocketStage.received");
@@ -59,6 +61,7 @@ public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteS
 
     private enum Timer {
         UPGRADE,
+        CLOSE,
         PING
     }
 
@@ -164,7 +167,7 @@ public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteS
             try {
                 content = frames.read(content);
             } catch (WebSocketException e) {
-                failStage(e);
+                refuse(e);
                 return;
             }
             if (!content.isEmpty() && !isClosed(data)) {
@@ -176,6 +179,16 @@ public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteS
                 end(close);
             }
             write();
+        }
+
+        /** Tells the client why (RFC 6455 section 7.1.7). Failing the network's side would drop that frame. */
+        private void refuse(WebSocketException reason) {
+            cancel(answers);
+            if (!isClosed(data)) {
+                fail(data, reason);
+            }
+            scheduleOnce(Timer.CLOSE, options.handshakeTimeout());
+            end(ClientFrames.frame(ClientFrames.CLOSE, PROTOCOL_ERROR));
         }
 
         private void onControl(int type, byte[] content) {
@@ -217,6 +230,8 @@ public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteS
         public void onTimer(Object timer) {
             if (timer == Timer.UPGRADE) {
                 failStage(new WebSocketException("no upgrade request within " + options.handshakeTimeout()));
+            } else if (timer == Timer.CLOSE) {
+                failStage(new WebSocketException("the client sent an invalid frame, and does not read"));
             } else if (!hasBeenPulled(received)) {
                 // The listener does not read, so it cannot see the client's pongs.
                 lastReceived = System.nanoTime();

@@ -47,4 +47,24 @@ class WebSocketStageTest {
             system.terminate();
         }
     }
+
+    @Test
+    void answersAnInvalidFrameWithAProtocolError() throws Exception {
+        ActorSystem system = ActorSystem.create("websocket");
+        try {
+            byte[] unmasked = {(byte) 0x82, 0};
+
+            ByteString sent = Source.single(ByteString.fromString(UPGRADE).concat(ByteString.fromArray(unmasked)))
+                    .concat(Source.maybe())
+                    .via(BidiFlow.fromGraph(new WebSocketStage(WebSocketOptions.DEFAULT))
+                            .join(Flow.of(ByteString.class)))
+                    .runFold(ByteString.emptyByteString(), ByteString::concat, system)
+                    .toCompletableFuture()
+                    .get(30, TimeUnit.SECONDS);
+
+            assertThat(sent.takeRight(4).toArray()).containsExactly(0x88, 2, 1002 >> 8, 1002 & 0xff);
+        } finally {
+            system.terminate();
+        }
+    }
 }
