@@ -1,5 +1,7 @@
 package io.zitipekko.config;
 
+import java.util.function.Predicate;
+import java.nio.file.Files;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.config.section.ChannelSection;
@@ -49,10 +51,14 @@ public final class RouterFileReader {
 
     /** Reads the parts for enrollment. Needs no certificates. */
     public static RouterFile readForEnrollment(Path file) {
+        return readForEnrollment(file, Files::isWritable);
+    }
+
+    static RouterFile readForEnrollment(Path file, Predicate<Path> writable) {
         return YamlFile.read(file, System.getenv()::get, root -> {
             RouterFileReader reader = new RouterFileReader(file, root);
             NodeFiles.requireVersion(reader.root, file);
-            return reader.basics();
+            return reader.basics(writable);
         });
     }
 
@@ -85,7 +91,7 @@ public final class RouterFileReader {
         });
     }
 
-    private RouterFile basics() {
+    private RouterFile basics(Predicate<Path> writable) {
         Section ctrl = root.requiredSection("ctrl");
         // The settings for running judge the other keys.
         ctrl.tolerate(ctrl.keys().toArray(String[]::new));
@@ -94,11 +100,18 @@ public final class RouterFileReader {
                 : ctrl.texts("endpoints").stream()
                         .map(text -> endpoint(ctrl, text))
                         .toList();
-        Path endpointsFile = ctrl.text("endpointsFile").map(Path::of).orElseGet(() -> file.toAbsolutePath()
-                .resolveSibling("endpoints.yml"));
+        IdentityConfig identity = Identities.read(root.requiredSection("identity"));
+        Path endpointsFile = ctrl.text("endpointsFile")
+                .map(Path::of)
+                .orElseGet(() -> EndpointsFile.defaultFor(file, identity.cert(), writable));
+        if (!ctrl.has("endpointsFile") && !endpointsFile.equals(EndpointsFile.besideConfig(file))) {
+            // An enrollment by root could write there. It counts until the router has a file of its own.
+            List<TransportAddress> enrolled = new EndpointsFile(EndpointsFile.besideConfig(file)).read();
+            endpoints = enrolled.isEmpty() ? endpoints : enrolled;
+        }
         return new RouterFile(
                 file,
-                Identities.read(root.requiredSection("identity")),
+                identity,
                 csr(),
                 endpoints,
                 endpointsFile,
@@ -116,7 +129,7 @@ public final class RouterFileReader {
 
     private RouterSettings settings(Clock clock) {
         NodeFiles.requireVersion(root, file);
-        RouterFile basics = basics();
+        RouterFile basics = basics(Files::isWritable);
         IdentityConfig config = basics.identity();
         String certificate = config.serverCert();
         if (certificate == null || Identities.isMissingFile(certificate)) {

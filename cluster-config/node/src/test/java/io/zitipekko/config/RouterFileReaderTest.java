@@ -150,6 +150,18 @@ final class RouterFileReaderTest {
     }
 
     @Test
+    void aRouterWithAReadOnlyConfigFolderKeepsItsControllersBesideItsCertificate() throws IOException {
+        Path file = write(FULL.replace("$CTRL", "localhost"));
+        TransportAddress enrolled = TransportAddress.tls("localhost", 1281);
+        new EndpointsFile(folder.resolve("endpoints.yml")).write(List.of(enrolled));
+
+        RouterFile router = RouterFileReader.readForEnrollment(file, anyFolder -> false);
+
+        assertThat(router.endpointsFile()).isEqualTo(Path.of(router.identity().cert() + ".endpoints.yml"));
+        assertThat(router.endpoints()).containsExactly(enrolled);
+    }
+
+    @Test
     void aRouterMayHaveWebServersForHealthAndMeasurements() throws IOException {
         assertThat(read(FULL).watching()).isEqualTo(RouterSettings.Watching.NONE);
 

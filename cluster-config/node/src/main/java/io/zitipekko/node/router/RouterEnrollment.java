@@ -12,7 +12,7 @@ import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.config.RouterFile;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.PinnedHttp;
-import io.zitipekko.node.controller.EndpointsFile;
+import io.zitipekko.config.EndpointsFile;
 import io.zitipekko.pki.FileOwner;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.http.HttpAnswer;

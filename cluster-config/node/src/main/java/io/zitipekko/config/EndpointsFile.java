@@ -1,6 +1,9 @@
-package io.zitipekko.node.controller;
+package io.zitipekko.config;
 
-import io.zitipekko.config.PlainYaml;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.IdentityConfig;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Explanation;
@@ -29,6 +32,28 @@ public final class EndpointsFile {
 
     public EndpointsFile(Path file) {
         this.file = file;
+    }
+
+    /**
+     * The file of a router without {@code ctrl.endpointsFile}. Like OpenZiti's, it is beside the config file. A service
+     * may not write to {@code /etc}, so it is then beside the certificate, which the router must be able to renew.
+     *
+     * @param certificate {@code identity.cert}
+     */
+    static Path defaultFor(Path config, @Nullable String certificate, Predicate<Path> writable) {
+        Path usual = besideConfig(config);
+        if (writable.test(usual.getParent()) || certificate == null) {
+            return usual;
+        }
+        try {
+            return IdentityConfig.file(certificate).map(file -> Path.of(file + ".endpoints.yml")).orElse(usual);
+        } catch (InvalidIdentityException e) {
+            throw new ConfigException("identity.cert: " + e.getMessage(), e);
+        }
+    }
+
+    static Path besideConfig(Path config) {
+        return config.toAbsolutePath().resolveSibling("endpoints.yml");
     }
 
     /**
