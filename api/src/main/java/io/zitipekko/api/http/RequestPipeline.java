@@ -116,8 +116,8 @@ public final class RequestPipeline {
         }
         List<String> segments = ApiPaths.segments(request.getUri().path(), routes.claimed());
         String path = "/" + String.join("/", segments);
-        RouteTable.Match match = routes.find(method, segments)
-                .orElseThrow(() -> ApiErrors.notFound().because("UNHANDLED", ApiPaths.notFound(request.getUri().path(), path, routes.claimed())));
+        RouteTable.Match match = routes.find(method, segments).orElseThrow(() -> ApiErrors.notFound()
+                .because("UNHANDLED", ApiPaths.notFound(request.getUri().path(), path, routes.claimed())));
         Map<String, List<String>> headers = headers(request);
         CompletableFuture<Optional<Caller>> admitted = admit(match.route().access(), headers, peer, method + " " + path)
                 .toCompletableFuture();

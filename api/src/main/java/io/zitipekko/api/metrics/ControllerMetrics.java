@@ -1,8 +1,5 @@
 package io.zitipekko.api.metrics;
 
-import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.id.EntityId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -18,8 +15,11 @@ import io.zitipekko.actors.controller.event.fabric.RouterEvent;
 import io.zitipekko.actors.controller.fabric.LinkStatus;
 import io.zitipekko.actors.controller.fabric.RouterStatus;
 import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.metrics.Measurement;
 import io.zitipekko.transport.metrics.PrometheusText;
 import java.time.Duration;
@@ -247,8 +247,11 @@ public final class ControllerMetrics implements AutoCloseable {
      */
     public String scrape(boolean times) {
         PrometheusText text = new PrometheusText();
-        failures.retain(name ->
-                controller.model().view().find(Services.TYPE, Services.BY_NAME, name).isPresent());
+        failures.retain(name -> controller
+                .model()
+                .view()
+                .find(Services.TYPE, Services.BY_NAME, name)
+                .isPresent());
         forgetDisconnected();
         reports.values()
                 .forEach(

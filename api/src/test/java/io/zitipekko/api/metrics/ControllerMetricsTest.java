@@ -1,17 +1,13 @@
 package io.zitipekko.api.metrics;
 
-import io.zitipekko.actors.controller.event.Event;
-import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
-import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.entity.ServiceBuilder;
-import io.zitipekko.actors.model.entity.Service;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -20,8 +16,12 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.EdgeRouterBuilder;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServiceBuilder;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.api.management.StubFabric;
 import io.zitipekko.transport.identity.Fingerprint;
@@ -50,7 +50,7 @@ class ControllerMetricsTest {
                         new StubFabric(model),
                         null,
                         null,
-events,
+                        events,
                         Clock.systemUTC()),
                 () -> Duration.ofDays(90),
                 () -> Duration.ofDays(900))) {
@@ -106,7 +106,19 @@ events,
                 .join();
 
         String text = scrape(new CircuitEvent(
-                Instant.EPOCH, "failed", "c1", "alice", "east@s1", null, List.of(), List.of(), "NO_TERMINATORS", null, Map.of(), null, false));
+                Instant.EPOCH,
+                "failed",
+                "c1",
+                "alice",
+                "east@s1",
+                null,
+                List.of(),
+                List.of(),
+                "NO_TERMINATORS",
+                null,
+                Map.of(),
+                null,
+                false));
 
         assertThat(text)
                 .containsPattern("ziti_service_dial_failures_total\\{result=\"NO_TERMINATORS\",service=\"wiki\".* 1")
@@ -122,7 +134,11 @@ events,
         }
 
         assertThat(registry.getMeters()).hasSize(ServiceFailures.MAX_SERIES + 1);
-        assertThat(registry.get("ziti.service.dial.failures").tag("service", "").counter().count()).isEqualTo(7);
+        assertThat(registry.get("ziti.service.dial.failures")
+                        .tag("service", "")
+                        .counter()
+                        .count())
+                .isEqualTo(7);
         failures.retain("service-1"::equals);
         assertThat(registry.getMeters()).hasSize(2);
     }

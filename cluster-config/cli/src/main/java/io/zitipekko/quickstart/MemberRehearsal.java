@@ -4,7 +4,6 @@ import io.zitipekko.config.ControllerFileReader;
 import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
-import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.AgentFolder;
 import io.zitipekko.node.cluster.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
@@ -16,7 +15,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -66,9 +64,12 @@ final class MemberRehearsal {
     private AgentFolder agent(int controller) {
         String name = NetworkHome.controllerName(controller);
         List<AgentFolder> found = new ArrayList<>();
-        LocalNetwork.awaitUntil(name + " answers", PATIENCE, () -> found.addAll(agents().stream()
-                .filter(agent -> agent.nodeId().equals(name) && !others.contains(agent))
-                .toList()));
+        LocalNetwork.awaitUntil(
+                name + " answers",
+                PATIENCE,
+                () -> found.addAll(agents().stream()
+                        .filter(agent -> agent.nodeId().equals(name) && !others.contains(agent))
+                        .toList()));
         return found.get(0);
     }
 

@@ -1,11 +1,9 @@
 package io.zitipekko.config;
 
-import io.zitipekko.transport.identity.InvalidIdentityException;
-import io.zitipekko.transport.identity.IdentityConfig;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.identity.IdentityConfig;
+import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
@@ -18,6 +16,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -46,7 +46,9 @@ public final class EndpointsFile {
             return usual;
         }
         try {
-            return IdentityConfig.file(certificate).map(file -> Path.of(file + ".endpoints.yml")).orElse(usual);
+            return IdentityConfig.file(certificate)
+                    .map(file -> Path.of(file + ".endpoints.yml"))
+                    .orElse(usual);
         } catch (InvalidIdentityException e) {
             throw new ConfigException("identity.cert: " + e.getMessage(), e);
         }

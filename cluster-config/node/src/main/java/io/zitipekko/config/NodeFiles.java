@@ -4,7 +4,6 @@ import io.zitipekko.config.section.Section;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** Common parts of controller and router files. */
 final class NodeFiles {

@@ -23,8 +23,9 @@ final class OddSpaces {
         for (int i = 0; i < lines.size(); i++) {
             Matcher odd = IN_STRUCTURE.matcher(lines.get(i));
             if (odd.find()) {
-                return Optional.of("line " + (i + 1) + " has " + name(odd.group(1).codePointAt(0))
-                        + ", which YAML does not read as a space: remove it, or type a plain space");
+                return Optional.of(
+                        "line " + (i + 1) + " has " + name(odd.group(1).codePointAt(0))
+                                + ", which YAML does not read as a space: remove it, or type a plain space");
             }
         }
         return Optional.empty();

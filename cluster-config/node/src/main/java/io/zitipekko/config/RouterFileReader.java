@@ -1,7 +1,5 @@
 package io.zitipekko.config;
 
-import java.util.function.Predicate;
-import java.nio.file.Files;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.config.section.ChannelSection;
@@ -23,6 +21,7 @@ import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.text.ProgramName;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Reads a router's node file. Each error is a {@link ConfigException}; each key without effect is a warning. */

@@ -1,7 +1,5 @@
 package io.zitipekko.config;
 
-import org.yaml.snakeyaml.reader.ReaderException;
-import java.util.Optional;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
@@ -11,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.reader.ReaderException;
 
 /**
  * Reads a node file (protocol/07 section 1). Reads the first document only. The last of equal keys counts. Replaces
@@ -82,7 +82,8 @@ final class YamlFile {
                     return new Section(
                             "",
                             (Map<?, ?>) replaced(map, 0),
-                            Stream.concat(oddSpace.stream(), yaml.repeated().stream()).toList());
+                            Stream.concat(oddSpace.stream(), yaml.repeated().stream())
+                                    .toList());
                 }
                 break;
             }
@@ -91,7 +92,11 @@ final class YamlFile {
             throw new ConfigException(file + ": not YAML: " + place(e) + e.getProblem(), e);
         } catch (ReaderException e) {
             // The exception's own position counts from the start of a buffer.
-            long line = 1 + text.codePoints().takeWhile(c -> c != e.getCodePoint()).filter(c -> c == '\n').count();
+            long line = 1
+                    + text.codePoints()
+                            .takeWhile(c -> c != e.getCodePoint())
+                            .filter(c -> c == '\n')
+                            .count();
             throw new ConfigException(
                     file + ": not YAML: line " + line + " has " + OddSpaces.name(e.getCodePoint())
                             + ", which is not allowed even in a comment: remove it",

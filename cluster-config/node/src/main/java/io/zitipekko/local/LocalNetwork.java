@@ -160,12 +160,15 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
         awaitUntil(
                 "every router is connected and linked",
                 () -> routers.values().stream()
-                                .allMatch(r -> !r.running()
-                                                .connections()
-                                                .connected()
-                                                .isEmpty()
-                                        && (r.running().edge().isEmpty() || r.running().model().position().index() > 0)
-                                        && r.running().links().size() >= routers.size() - 1)
+                                .allMatch(r ->
+                                        !r.running().connections().connected().isEmpty()
+                                                && (r.running().edge().isEmpty()
+                                                        || r.running()
+                                                                        .model()
+                                                                        .position()
+                                                                        .index()
+                                                                > 0)
+                                                && r.running().links().size() >= routers.size() - 1)
                         && controllerSees(routers.size()));
     }
 

@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Orders the addresses of a host for dialing (RFC 8305 section 4). IPv6 and IPv4 alternate. The resolver's first
- * address comes first.
+ * address comes first. That of the JDK is an IPv4 address unless {@code java.net.preferIPv6Addresses} is set. We leave that
+ * property to the operator, because it also moves listeners at {@code localhost} to {@code ::1}.
  */
 final class AddressOrder {
     private AddressOrder() {}

@@ -11,7 +11,7 @@ public interface NameResolver {
     /** The operating system's resolver, through the JDK and its cache. */
     NameResolver SYSTEM = host -> List.of(InetAddress.getAllByName(host));
 
-    /** All addresses, the preferred one first. A literal address is returned unchanged. */
+    /** All addresses, in the order in which to try them. A literal address is returned unchanged. */
     List<InetAddress> resolve(String host) throws UnknownHostException;
 
     /** Makes an actor system use another resolver. Pass it to {@code ActorSystem.create}. */

@@ -290,18 +290,19 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                 .connect(messages);
         LinkRegistry.connect(linkRegistry, connections, messages, model);
         if (settings.followsDataModel()) {
-        ActorRef<DataModelSubscription.Command> subscription = context.spawn(
-                Behaviors.supervise(DataModelSubscription.create(
-                                connections,
-                                model,
-                                settings.edge().isPresent() || settings.tunnel().isPresent()))
-                        .onFailure(SupervisorStrategy.restart()),
-                "data-model");
-        DataModelSubscription.connect(subscription, connections, messages);
-        new DataModelValidation(model, context.getSystem().executionContext()).connect(messages);
-} else {
-DataModelValidation.withoutModel(messages);
-}
+            ActorRef<DataModelSubscription.Command> subscription = context.spawn(
+                    Behaviors.supervise(DataModelSubscription.create(
+                                    connections,
+                                    model,
+                                    settings.edge().isPresent()
+                                            || settings.tunnel().isPresent()))
+                            .onFailure(SupervisorStrategy.restart()),
+                    "data-model");
+            DataModelSubscription.connect(subscription, connections, messages);
+            new DataModelValidation(model, context.getSystem().executionContext()).connect(messages);
+        } else {
+            DataModelValidation.withoutModel(messages);
+        }
         ActorRef<CertificateRenewal.Command> certificates = context.spawn(
                 Behaviors.supervise(CertificateRenewal.create(
                                 settings, start.certificates(), connections, messages, start.clock()))

@@ -16,7 +16,10 @@ public abstract class Choice implements ITypeConverter<String> {
 
     @Override
     public final String convert(String typed) {
-        return values.stream().filter(typed.strip()::equalsIgnoreCase).findFirst().orElse(typed);
+        return values.stream()
+                .filter(typed.strip()::equalsIgnoreCase)
+                .findFirst()
+                .orElse(typed);
     }
 
     public static final class OperatingSystem extends Choice {

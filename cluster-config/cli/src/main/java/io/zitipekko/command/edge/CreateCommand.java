@@ -277,7 +277,8 @@ final class CreateCommand {
         int cost;
 
         @Option(
-                names = {"-p", "--precedence"}, converter = Choice.Precedence.class,
+                names = {"-p", "--precedence"},
+                converter = Choice.Precedence.class,
                 description =
                         "Precedence: default, required or failed. Dials use required ones first and failed ones last.")
         String precedence = "default";

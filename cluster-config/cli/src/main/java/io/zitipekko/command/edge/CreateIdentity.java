@@ -59,7 +59,8 @@ final class CreateIdentity extends Creation.Tagged {
     String authPolicy = "";
 
     @Option(
-            names = {"-p", "--default-hosting-precedence"}, converter = Choice.Precedence.class,
+            names = {"-p", "--default-hosting-precedence"},
+            converter = Choice.Precedence.class,
             description = "Precedence of the services that it hosts: default, required or failed.")
     String precedence = "";
 

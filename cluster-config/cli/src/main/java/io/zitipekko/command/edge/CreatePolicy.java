@@ -14,7 +14,8 @@ abstract class CreatePolicy extends Creation.Tagged {
     Named named = new Named();
 
     @Option(
-            names = {"-s", "--semantic"}, converter = Choice.Semantic.class,
+            names = {"-s", "--semantic"},
+            converter = Choice.Semantic.class,
             description = "AnyOf: an entity needs one of the listed attributes. AllOf: it needs all (default: AnyOf).")
     String semantic = "AnyOf";
 
@@ -26,7 +27,8 @@ abstract class CreatePolicy extends Creation.Tagged {
     static final class OfServices extends CreatePolicy {
         @Parameters(
                 index = "1",
-                paramLabel = "Dial|Bind", converter = Choice.PolicyType.class,
+                paramLabel = "Dial|Bind",
+                converter = Choice.PolicyType.class,
                 description = "Dial: use services as client. Bind: host services.")
         String type = "";
 

@@ -140,7 +140,8 @@ public abstract class Creation implements Runnable {
             }
             if (!servicePrecedences.isEmpty()) {
                 ObjectNode each = body.putObject("serviceHostingPrecedences");
-                servicePrecedences.forEach((service, p) -> each.put(client.resolve("services", service), new Choice.Precedence().convert(p)));
+                servicePrecedences.forEach((service, p) ->
+                        each.put(client.resolve("services", service), new Choice.Precedence().convert(p)));
             }
         }
     }

@@ -41,7 +41,10 @@ import picocli.CommandLine.Parameters;
 public final class EdgeCommand {
     private EdgeCommand() {}
 
-    @Command(name = "list", aliases = "ls", description = "List entities, e.g. identities, services, edge-routers.",
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "List entities, e.g. identities, services, edge-routers.",
             customSynopsis = {
                 "${COMMAND-FULL-NAME} [-j] TYPE [FILTER]",
                 "   or: ${COMMAND-FULL-NAME} [-j] TYPE RELATED NAME [FILTER]"
@@ -52,10 +55,7 @@ public final class EdgeCommand {
                         + " terminators web'."
             })
     static final class ListEntities implements Runnable {
-        @Parameters(
-                index = "0",
-                paramLabel = "TYPE",
-                description = "One of " + Collections.LISTED + ".")
+        @Parameters(index = "0", paramLabel = "TYPE", description = "One of " + Collections.LISTED + ".")
         String type = "";
 
         @Parameters(
@@ -65,16 +65,10 @@ public final class EdgeCommand {
                 description = "Filter, e.g. 'name contains \"web\" limit 20' (default: the first 10; at most 500).")
         String filter = "";
 
-        @Parameters(
-                index = "2",
-                arity = "0..1",
-hidden = true)
+        @Parameters(index = "2", arity = "0..1", hidden = true)
         String owner = "";
 
-        @Parameters(
-                index = "3",
-                arity = "0..1",
-hidden = true)
+        @Parameters(index = "3", arity = "0..1", hidden = true)
         String ownFilter = "";
 
         @Option(

@@ -48,7 +48,9 @@ public final class ProofOptions {
     @Option(names = "--browser", description = "Log in at an identity provider with a browser.")
     boolean browser;
 
-    @Option(names = "--device", description = "Log in at an identity provider on another device, by typing a code there.")
+    @Option(
+            names = "--device",
+            description = "Log in at an identity provider on another device, by typing a code there.")
     boolean device;
 
     @Option(

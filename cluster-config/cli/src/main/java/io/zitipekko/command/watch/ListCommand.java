@@ -1,6 +1,5 @@
 package io.zitipekko.command.watch;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Table;
@@ -9,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -36,8 +36,7 @@ public final class ListCommand implements Runnable {
     @Override
     public void run() {
         if (!List.of("links", "circuits", "routers", "services", "terminators").contains(type)) {
-            throw new CommandFailure(
-                    "'" + type + "' (expected: " + TYPES + "; 'edge list' has the other kinds)");
+            throw new CommandFailure("'" + type + "' (expected: " + TYPES + "; 'edge list' has the other kinds)");
         }
         JsonNode answer = SavedLogin.load().client().listFabric(type, filter);
         if (json) {
@@ -56,16 +55,28 @@ public final class ListCommand implements Runnable {
         return switch (type) {
             case "links" -> links(data);
             case "circuits" -> circuits(data);
-            case "services" -> columns(data, new Table("ID", "NAME", "STRATEGY"), "/id", "/name", "/terminatorStrategy");
-            case "terminators" -> columns(data, new Table("ID", "SERVICE", "ROUTER", "BINDING", "ADDRESS", "INSTANCE", "COST", "PRECEDENCE"),
-                    "/id", "/service/name", "/router/name", "/binding", "/address", "/instanceId", "/cost", "/precedence");
+            case "services" ->
+                columns(data, new Table("ID", "NAME", "STRATEGY"), "/id", "/name", "/terminatorStrategy");
+            case "terminators" ->
+                columns(
+                        data,
+                        new Table("ID", "SERVICE", "ROUTER", "BINDING", "ADDRESS", "INSTANCE", "COST", "PRECEDENCE"),
+                        "/id",
+                        "/service/name",
+                        "/router/name",
+                        "/binding",
+                        "/address",
+                        "/instanceId",
+                        "/cost",
+                        "/precedence");
             default -> routers(data);
         };
     }
 
     private static Table columns(JsonNode entities, Table table, String... fields) {
         for (JsonNode entity : entities) {
-            table.add(Stream.of(fields).map(field -> entity.at(field).asText("")).toArray(String[]::new));
+            table.add(
+                    Stream.of(fields).map(field -> entity.at(field).asText("")).toArray(String[]::new));
         }
         return table;
     }

@@ -153,14 +153,14 @@ public final class ControllerNode {
                         ControllerContext context = controller.running().context();
                         member.ifPresent(
                                 one -> PreferredLeader.watch(controller.system(), context.model(), context.cluster()));
-MemberCalls calls = member.isPresent() ? member.get() : new LoneController(file, context);
+                        MemberCalls calls = member.isPresent() ? member.get() : new LoneController(file, context);
                         ControllerNode node = new ControllerNode(
                                 controller,
                                 listeners,
                                 events,
                                 file.dataDir(),
-AgentSocket.open(file.settings().nodeId(), calls),
-openProcess(file, calls),
+                                AgentSocket.open(file.settings().nodeId(), calls),
+                                openProcess(file, calls),
                                 Objects.requireNonNull(fabric.get()));
                         // Clients and routers that still use it must go to a member. The one that asked for the removal
                         // gets its answer first.

@@ -1,10 +1,5 @@
 package io.zitipekko.node.controller;
 
-import org.junit.jupiter.api.parallel.Isolated;
-import io.zitipekko.node.cluster.AgentSocket;
-import io.zitipekko.node.cluster.AgentFolder;
-import java.time.Duration;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,10 +8,15 @@ import io.zitipekko.config.ControllerFileReader;
 import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
+import io.zitipekko.node.cluster.AgentFolder;
+import io.zitipekko.node.cluster.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A controller without others answers OpenZiti's commands for a cluster as a cluster of one. */
 @Isolated("finds the controller by a name that those of other tests have, too")
@@ -30,7 +30,12 @@ class LoneControllerTest {
         home.prepare();
         try (LocalNetwork network = new LocalNetwork(home)) {
             network.startController();
-            AgentFolder lone = AgentFolder.of(Optional.of(ProcessHandle.current().pid()), Optional.of(ControllerFileReader.read(home.controllerFile()).settings().nodeId()), true);
+            AgentFolder lone = AgentFolder.of(
+                    Optional.of(ProcessHandle.current().pid()),
+                    Optional.of(ControllerFileReader.read(home.controllerFile())
+                            .settings()
+                            .nodeId()),
+                    true);
 
             JsonNode members = answer(lone, new MemberCall.ListMembers());
             assertThat(members).hasSize(1);

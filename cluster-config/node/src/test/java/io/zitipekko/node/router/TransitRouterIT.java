@@ -2,9 +2,7 @@ package io.zitipekko.node.router;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.id.RouterId;
-import io.zitipekko.config.RouterFileReader;
 import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
@@ -26,7 +24,9 @@ final class TransitRouterIT {
             network.enrollRouter(0);
             network.enrollRouter(1);
             String config = Files.readString(home.routerFile(1));
-            Files.writeString(home.routerFile(1), config.substring(0, config.indexOf("\nlisteners:")) + "\ncsr: {sans: {dns: [localhost]}}\n");
+            Files.writeString(
+                    home.routerFile(1),
+                    config.substring(0, config.indexOf("\nlisteners:")) + "\ncsr: {sans: {dns: [localhost]}}\n");
             network.startRouter(0);
             RouterNode transit = network.startRouter(1);
             network.awaitMesh();

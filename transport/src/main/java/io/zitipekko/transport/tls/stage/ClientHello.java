@@ -79,9 +79,7 @@ public record ClientHello(
         byte[] joined = new byte[0];
         for (int records = 0; in.hasRemaining(); records++) {
             if ((in.get(in.position()) & 0xff) != HANDSHAKE_RECORD) {
-                throw new RefusedClientHelloException(
-                        TlsAlert.UNEXPECTED_MESSAGE,
-                        otherProtocol(in));
+                throw new RefusedClientHelloException(TlsAlert.UNEXPECTED_MESSAGE, otherProtocol(in));
             }
             if (in.remaining() < RECORD_HEADER) {
                 return null;

@@ -1,6 +1,5 @@
 package io.zitipekko.transport.tls.stage;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLEngine;
@@ -102,7 +102,8 @@ public final class ClientHelloTest {
                         "\r\n\r\n\0\r\nQUIT\n!", "PROXY protocol",
                         "GET / HTTP/1.1\r\n", "plain HTTP",
                         "P", "not a handshake")
-                .forEach((sent, cause) -> assertThatThrownBy(() -> ClientHello.parse(StandardCharsets.US_ASCII.encode(sent)))
+                .forEach((sent, cause) -> assertThatThrownBy(
+                                () -> ClientHello.parse(StandardCharsets.US_ASCII.encode(sent)))
                         .hasMessageContaining(cause));
     }
 

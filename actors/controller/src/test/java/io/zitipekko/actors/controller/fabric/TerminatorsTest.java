@@ -1,11 +1,10 @@
 package io.zitipekko.actors.controller.fabric;
 
-import io.zitipekko.actors.controller.event.access.AccessRefused;
-import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.session.DialDecision;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
@@ -46,6 +45,7 @@ import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -142,7 +142,9 @@ class AccessTokenDialsTest {
         assertThat(authorizer.confirm(allowed, PolicyType.DIAL, router)).isInstanceOf(DialDecision.Denied.class);
         assertThat(refusal(dial())).isEqualTo(Refusal.INVALID_SERVICE);
         assertThat(dial().parties()).isEqualTo(Parties.of(client, service.value()));
-        assertThat(dial(claims, new IdentityId("claimed"), service, router).parties().identity())
+        assertThat(dial(claims, new IdentityId("claimed"), service, router)
+                        .parties()
+                        .identity())
                 .as("the audit trail names the owner of the token")
                 .contains(client);
     }

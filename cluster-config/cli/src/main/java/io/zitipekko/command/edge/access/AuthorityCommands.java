@@ -1,10 +1,10 @@
 package io.zitipekko.command.edge.access;
 
-import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.Change;
+import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Creation;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -78,14 +78,16 @@ public final class AuthorityCommands {
         String names;
 
         @Option(
-                names = {"-l", "--location"}, converter = Choice.ExternalIdClaim.class,
+                names = {"-l", "--location"},
+                converter = Choice.ExternalIdClaim.class,
                 description =
                         "Part of a certificate with the identity's external id: COMMON_NAME, SAN_URI or SAN_EMAIL.")
         @Nullable
         String location;
 
         @Option(
-                names = {"-m", "--matcher"}, converter = Choice.ExternalIdClaim.class,
+                names = {"-m", "--matcher"},
+                converter = Choice.ExternalIdClaim.class,
                 description =
                         "Values to use from that part: ALL, or only those with a certain PREFIX, SUFFIX or SCHEME.")
         @Nullable
@@ -98,7 +100,8 @@ public final class AuthorityCommands {
         String matcherCriteria;
 
         @Option(
-                names = {"-p", "--parser"}, converter = Choice.ExternalIdClaim.class,
+                names = {"-p", "--parser"},
+                converter = Choice.ExternalIdClaim.class,
                 description = "NONE uses a value as it is, SPLIT divides it.")
         @Nullable
         String parser;

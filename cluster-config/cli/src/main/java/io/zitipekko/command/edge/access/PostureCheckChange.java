@@ -1,9 +1,9 @@
 package io.zitipekko.command.edge.access;
 
-import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.edge.Change;
+import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
 import java.util.List;
@@ -104,7 +104,8 @@ public final class PostureCheckChange {
     @Command(name = "process", description = "The device runs this program.")
     static final class OfProgram extends Check {
         @Option(
-                names = {"-o", "--os"}, converter = Choice.OperatingSystem.class,
+                names = {"-o", "--os"},
+                converter = Choice.OperatingSystem.class,
                 description = "Operating system: Linux, macOS, Windows or WindowsServer.")
         @Nullable
         String system;

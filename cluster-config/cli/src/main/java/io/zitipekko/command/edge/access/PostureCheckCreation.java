@@ -1,9 +1,9 @@
 package io.zitipekko.command.edge.access;
 
-import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Creation;
 import java.util.Arrays;
 import java.util.List;
@@ -95,7 +95,8 @@ public final class PostureCheckCreation {
     static final class OfProgram extends Check {
         @Parameters(
                 index = "1",
-                paramLabel = "OS", converter = Choice.OperatingSystem.class,
+                paramLabel = "OS",
+                converter = Choice.OperatingSystem.class,
                 description = "Operating system: Linux, macOS, Windows or WindowsServer.")
         String system = "";
 
@@ -119,11 +120,17 @@ public final class PostureCheckCreation {
     static final class OfPrograms extends Check {
         @Parameters(
                 index = "1",
-                paramLabel = "AllOf|AnyOf", converter = Choice.Semantic.class,
+                paramLabel = "AllOf|AnyOf",
+                converter = Choice.Semantic.class,
                 description = "AllOf: the device runs all programs. AnyOf: one is enough.")
         String semantic = "";
 
-        @Parameters(index = "2", split = ",", paramLabel = "OS,…", converter = Choice.OperatingSystem.class, description = "Operating system of each program.")
+        @Parameters(
+                index = "2",
+                split = ",",
+                paramLabel = "OS,…",
+                converter = Choice.OperatingSystem.class,
+                description = "Operating system of each program.")
         List<String> systems = List.of();
 
         @Parameters(index = "3", split = ",", paramLabel = "PATH,…", description = "Absolute path of each program.")

@@ -1,11 +1,11 @@
 package io.zitipekko.command.edge.access;
 
-import java.util.Locale;
-import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Given;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -39,8 +39,9 @@ interface PostureCheckFields {
                 ArrayNode list = body.putArray("operatingSystems");
                 for (String system : systems) {
                     String[] parts = system.strip().split(":");
-                    ArrayNode versions =
-                            list.addObject().put("type", new Choice.OperatingSystem().convert(parts[0])).putArray("versions");
+                    ArrayNode versions = list.addObject()
+                            .put("type", new Choice.OperatingSystem().convert(parts[0]))
+                            .putArray("versions");
                     for (int i = 1; i < parts.length; i++) {
                         versions.add(parts[i].strip());
                     }
@@ -64,7 +65,14 @@ interface PostureCheckFields {
 
         @Override
         public void addTo(ObjectNode body) {
-            new Given(body).put("domains", domains == null ? null : domains.stream().map(domain -> domain.toLowerCase(Locale.ROOT)).toList());
+            new Given(body)
+                    .put(
+                            "domains",
+                            domains == null
+                                    ? null
+                                    : domains.stream()
+                                            .map(domain -> domain.toLowerCase(Locale.ROOT))
+                                            .toList());
         }
     }
 

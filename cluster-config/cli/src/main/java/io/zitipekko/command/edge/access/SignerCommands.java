@@ -1,9 +1,9 @@
 package io.zitipekko.command.edge.access;
 
-import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.Change;
+import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Creation;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
@@ -101,7 +101,8 @@ public final class SignerCommands {
         List<String> scopes;
 
         @Option(
-                names = "--target-token", converter = Choice.TargetToken.class,
+                names = "--target-token",
+                converter = Choice.TargetToken.class,
                 paramLabel = "ACCESS|ID",
                 description = "Kind of token that the network accepts: access token or ID token (default: ACCESS).")
         @Nullable

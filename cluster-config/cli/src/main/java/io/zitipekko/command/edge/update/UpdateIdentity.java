@@ -1,8 +1,8 @@
 package io.zitipekko.command.edge.update;
 
-import io.zitipekko.command.edge.Choice;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.edge.Change;
+import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Creation;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
@@ -49,7 +49,8 @@ final class UpdateIdentity extends Change.Tagged {
     Integer cost;
 
     @Option(
-            names = {"-p", "--default-hosting-precedence"}, converter = Choice.Precedence.class,
+            names = {"-p", "--default-hosting-precedence"},
+            converter = Choice.Precedence.class,
             description = "Precedence of the services that it hosts: default, required or failed.")
     @Nullable
     String precedence;

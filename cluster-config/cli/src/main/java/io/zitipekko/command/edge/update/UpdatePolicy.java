@@ -1,7 +1,7 @@
 package io.zitipekko.command.edge.update;
 
-import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Change;
+import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
 import java.util.List;
@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 /** {@code edge update} for the three kinds of policy that connect identities, services and edge routers. */
 abstract class UpdatePolicy extends Change.Tagged {
     @Option(
-            names = {"-s", "--semantic"}, converter = Choice.Semantic.class,
+            names = {"-s", "--semantic"},
+            converter = Choice.Semantic.class,
             description = "AnyOf: an entity needs one of the listed attributes. AllOf: it needs all.")
     @Nullable
     String semantic;

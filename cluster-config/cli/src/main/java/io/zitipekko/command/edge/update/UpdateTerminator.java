@@ -1,7 +1,7 @@
 package io.zitipekko.command.edge.update;
 
-import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Change;
+import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +30,8 @@ final class UpdateTerminator extends Change.Tagged {
     Integer cost;
 
     @Option(
-            names = {"-p", "--precedence"}, converter = Choice.Precedence.class,
+            names = {"-p", "--precedence"},
+            converter = Choice.Precedence.class,
             description = "Precedence: default, required or failed.")
     @Nullable
     String precedence;

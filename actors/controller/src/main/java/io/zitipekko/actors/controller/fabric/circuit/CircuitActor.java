@@ -1,9 +1,7 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
-import io.zitipekko.actors.model.entity.PolicyType;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
-import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.fabric.CircuitSockets;
 import io.zitipekko.actors.controller.fabric.CircuitStatus;
 import io.zitipekko.actors.controller.fabric.FabricState;
@@ -17,6 +15,7 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;

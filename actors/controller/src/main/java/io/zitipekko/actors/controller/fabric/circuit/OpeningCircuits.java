@@ -77,7 +77,8 @@ final class OpeningCircuits {
                                 RetryHint.TOO_BUSY,
                                 "router " + router + " is busy, and " + count + " circuits of '" + caller
                                         + "' are being opened there: try again later",
-false, admitted.dial().parties());
+                                false,
+                                admitted.dial().parties());
                     }
                 }
             }

@@ -1,12 +1,11 @@
 package io.zitipekko.actors.controller.fabric.control;
 
-import io.zitipekko.actors.controller.event.access.AccessRefused;
-import io.zitipekko.actors.controller.session.Parties;
-import io.zitipekko.actors.model.entity.PolicyType;
-import java.time.Instant;
 import com.google.protobuf.MessageLite;
+import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelTap;
@@ -16,6 +15,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

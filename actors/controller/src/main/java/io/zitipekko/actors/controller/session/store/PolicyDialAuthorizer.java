@@ -1,11 +1,11 @@
 package io.zitipekko.actors.controller.session.store;
 
-import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
 import io.zitipekko.actors.controller.session.DialDecision;
 import io.zitipekko.actors.controller.session.DialDecision.Refusal;
+import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.controller.session.token.SessionArrivals;
 import io.zitipekko.actors.controller.session.token.TokenSessions;
 import io.zitipekko.actors.model.Model;
@@ -78,7 +78,10 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         try {
             claims = tokens.verify(serviceSessionToken);
         } catch (InvalidTokenException e) {
-            return denied(Parties.of(owner.identity().id(), ""), Refusal.INVALID_SESSION, "the service session token is not valid: " + e.getMessage());
+            return denied(
+                    Parties.of(owner.identity().id(), ""),
+                    Refusal.INVALID_SESSION,
+                    "the service session token is not valid: " + e.getMessage());
         }
         Parties parties = Parties.of(owner.identity().id(), claims.serviceId().value());
         ModelView view = model.view();
@@ -87,17 +90,23 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         }
         Optional<Session> session = NamedSession.of(view, owner, claims);
         if (session.isEmpty()) {
-            return denied(parties, Refusal.INVALID_SESSION, "the service session is over, or is not of this API session");
+            return denied(
+                    parties, Refusal.INVALID_SESSION, "the service session is over, or is not of this API session");
         }
         if (session.get().type() != type) {
-            return denied(parties, Refusal.WRONG_SESSION_TYPE,
+            return denied(
+                    parties,
+                    Refusal.WRONG_SESSION_TYPE,
                     "a session for "
                             + ServiceSessionTokens.wireName(session.get().type()) + " (expected: "
                             + ServiceSessionTokens.wireName(type) + ")");
         }
         Optional<Service> service = view.get(Services.TYPE, session.get().serviceId());
         if (service.isEmpty()) {
-            return denied(parties, Refusal.INVALID_SERVICE, "service '" + session.get().serviceId() + "' does not exist");
+            return denied(
+                    parties,
+                    Refusal.INVALID_SERVICE,
+                    "service '" + session.get().serviceId() + "' does not exist");
         }
         SessionId id = session.get().id();
         return judge(
@@ -135,18 +144,25 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         try {
             owner = tokenSessions.resolve(accessToken);
         } catch (InvalidTokenException e) {
-            return denied(new Parties(Optional.empty(), service.value()), Refusal.INVALID_API_SESSION, "the access token is not valid: " + e.getMessage());
+            return denied(
+                    new Parties(Optional.empty(), service.value()),
+                    Refusal.INVALID_API_SESSION,
+                    "the access token is not valid: " + e.getMessage());
         }
         Parties parties = Parties.of(owner.identity().id(), service.value());
         if (!owner.identity().id().equals(said)) {
-            return denied(parties, Refusal.INVALID_API_SESSION, "the access token does not belong to identity '" + said + "'");
+            return denied(
+                    parties,
+                    Refusal.INVALID_API_SESSION,
+                    "the access token does not belong to identity '" + said + "'");
         }
         ModelView view = model.view();
         SessionRight right = TokenSessions.right(owner.access().orElseThrow(), List.of());
         Optional<Service> known = view.get(Services.TYPE, service)
                 .filter(found -> right.admits(view, said, service, PolicyType.DIAL, clock.instant()));
         if (known.isEmpty()) {
-            return denied(parties, Refusal.INVALID_SERVICE, "service '" + service + "' does not exist for this identity");
+            return denied(
+                    parties, Refusal.INVALID_SERVICE, "service '" + service + "' does not exist for this identity");
         }
         return view.policies().mayUse(said, service, router)
                 ? new DialDecision.Allowed(owner.session(), owner.identity(), known.get(), null, right)
@@ -179,7 +195,10 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         }
         return view.policies().mayUse(identity, service, router)
                 ? wanted
-                : denied(wanted.parties(), Refusal.INVALID_EDGE_ROUTER_FOR_SESSION, RouterRefusal.text(view, identity, service, router));
+                : denied(
+                        wanted.parties(),
+                        Refusal.INVALID_EDGE_ROUTER_FOR_SESSION,
+                        RouterRefusal.text(view, identity, service, router));
     }
 
     private static DialDecision denied(Parties parties, Refusal refusal, String text) {

@@ -1,9 +1,9 @@
 package io.zitipekko.actors.controller.fabric.circuit.dial;
 
-import io.zitipekko.actors.controller.session.Parties;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
 import io.zitipekko.actors.controller.session.DialDecision;
+import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
@@ -44,7 +44,8 @@ public final class CircuitAdmission {
     public record Admitted(CircuitDial dial) implements Verdict {}
 
     /** @param early whether another controller may have made the missing session a moment ago */
-    public record Refused(EdgeErrorCode code, RetryHint hint, String text, boolean early, Parties parties) implements Verdict {
+    public record Refused(EdgeErrorCode code, RetryHint hint, String text, boolean early, Parties parties)
+            implements Verdict {
         Refused(EdgeErrorCode code, RetryHint hint, String text) {
             this(code, hint, text, false, Parties.UNKNOWN);
         }
@@ -108,10 +109,11 @@ public final class CircuitAdmission {
                 && admitted.dial().service().encryptionRequired()
                 && !admitted.dial().clientData().has(EdgeHeader.PUBLIC_KEY)) {
             return new Refused(
-                    EdgeErrorCode.ENCRYPTION_DATA_MISSING,
-                    RetryHint.START_OVER,
-                    "service '" + admitted.dial().service().name()
-                            + "' requires encryption, but no public key came with the request").of(admitted.dial().parties());
+                            EdgeErrorCode.ENCRYPTION_DATA_MISSING,
+                            RetryHint.START_OVER,
+                            "service '" + admitted.dial().service().name()
+                                    + "' requires encryption, but no public key came with the request")
+                    .of(admitted.dial().parties());
         }
         return verdict;
     }
@@ -132,7 +134,8 @@ public final class CircuitAdmission {
                     EdgeErrorCode.of(denied.refusal().code()),
                     RetryHint.of(denied.refusal().retryHint()),
                     denied.text(),
-                    denied.early(), denied.parties());
+                    denied.early(),
+                    denied.parties());
         }
         DialDecision.Allowed allowed = (DialDecision.Allowed) decision;
         return new Admitted(new CircuitDial(
@@ -171,12 +174,14 @@ public final class CircuitAdmission {
                 .filter(i -> i.type().equals(Identities.TYPE_ROUTER));
         Optional<Service> service = view.find(Services.TYPE, Services.BY_NAME, request.getServiceName());
         Parties parties = new Parties(
-                identity.map(Identity::id), service.map(known -> known.id().value()).orElse(request.getServiceName()));
+                identity.map(Identity::id),
+                service.map(known -> known.id().value()).orElse(request.getServiceName()));
         if (!router.tunnelerEnabled() || identity.isEmpty()) {
             return new Refused(
-                    EdgeErrorCode.TUNNELING_NOT_ENABLED,
-                    RetryHint.NOT_RETRIABLE,
-                    "tunneling is not enabled for router '" + router.name() + "'").of(parties);
+                            EdgeErrorCode.TUNNELING_NOT_ENABLED,
+                            RetryHint.NOT_RETRIABLE,
+                            "tunneling is not enabled for router '" + router.name() + "'")
+                    .of(parties);
         }
         if (service.isEmpty()
                 || !view.policies()
@@ -185,9 +190,11 @@ public final class CircuitAdmission {
         }
         if (!view.policies().mayUse(identity.get().id(), service.get().id(), router.id())) {
             return new Refused(
-                    EdgeErrorCode.ACCESS_DENIED,
-                    RetryHint.DEFAULT,
-                    RouterRefusal.text(view, identity.get().id(), service.get().id(), router.id())).of(parties);
+                            EdgeErrorCode.ACCESS_DENIED,
+                            RetryHint.DEFAULT,
+                            RouterRefusal.text(
+                                    view, identity.get().id(), service.get().id(), router.id()))
+                    .of(parties);
         }
         return new Admitted(new CircuitDial(
                 service.get(),
@@ -211,7 +218,10 @@ public final class CircuitAdmission {
                         .or(() -> view.find(Services.TYPE, Services.BY_NAME, named));
         if (service.isEmpty() || !mayUse(router, service.get(), view)) {
             return new Refused(
-                    EdgeErrorCode.INVALID_SERVICE, RetryHint.NOT_RETRIABLE, "service '" + named + "' not found").of(new Parties(Optional.empty(), service.map(known -> known.id().value()).orElse(named)));
+                            EdgeErrorCode.INVALID_SERVICE, RetryHint.NOT_RETRIABLE, "service '" + named + "' not found")
+                    .of(new Parties(
+                            Optional.empty(),
+                            service.map(known -> known.id().value()).orElse(named)));
         }
         return new Admitted(new CircuitDial(
                 service.get(),

@@ -1,8 +1,6 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
-import io.zitipekko.actors.controller.session.Parties;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.fabric.FabricState;
 import io.zitipekko.actors.controller.fabric.RouterStatus;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
@@ -11,6 +9,7 @@ import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
 import io.zitipekko.actors.controller.fabric.terminator.TerminatorDirectory;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
 import io.zitipekko.actors.controller.session.DialDecision;
+import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
