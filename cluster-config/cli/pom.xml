@@ -51,6 +51,21 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The program reads it there. Without a shell or git it tells its version alone. -->
+            <id>commit-beside-the-jars</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <exec executable="sh" output="${project.build.directory}/dist/lib/commit" logError="true" failifexecutionfails="false">
+                  <arg file="${project.basedir}/../../packaging/commit.sh"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>

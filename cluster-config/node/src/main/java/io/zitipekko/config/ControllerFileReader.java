@@ -129,7 +129,7 @@ public final class ControllerFileReader {
                         control,
                         new ControllerSettings.EdgeApi(apiAddress, apiAddresses(web, apiAddress)),
                         trust,
-                        ProductVersion.controller())
+                        ProductVersion.OWN.onTheWire())
                 .withEnrollment(new ControllerSettings.EnrollmentDurations(
                         enrollmentDuration(enrollment, "edgeIdentity"), enrollmentDuration(enrollment, "edgeRouter")))
                 .withApiSessionTimeout(sessionTimeout(api))

@@ -164,7 +164,7 @@ public final class RouterFileReader {
         RouterSettings settings = new RouterSettings(
                 new RouterId(identity.token()),
                 reloading,
-                ProductVersion.router().toString(),
+                ProductVersion.OWN.onTheWire().toString(),
                 controllers,
                 root.section("link")
                         .map(link -> new LinkSection(link, identity).links())
