@@ -4,3 +4,5 @@ description: @about@
 type: application
 version: @version@
 appVersion: "@version@"
+annotations:
+  commit: "@commit@"

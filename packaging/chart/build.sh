@@ -1,8 +1,9 @@
+# shellcheck shell=bash disable=SC2154 # packaging/build.sh sets the variables.
 # The chart for Kubernetes and the files for Docker Compose.
 make_chart() {
   local files=$work/chart/$name package=$out/$name-$version.chart.tgz file
   mkdir -p "$files/templates"
-  for file in "$packaging"/chart/{Chart.yaml,values.yaml,templates/*}; do
+  for file in "$packaging"/chart/{Chart.yaml,values.yaml,values.schema.json,templates/*}; do
     filled "$file" >"$files/${file#"$packaging/chart/"}"
   done
   archived "$work/chart" "$name" | gzip -n -3 >"$package"

@@ -19,9 +19,15 @@ podSecurityContext:
   fsGroup: 10001
   seccompProfile: { type: RuntimeDefault }
 
+# An upgrade is refused while one of several controllers or routers is not ready, because it would stop another one. true lets it go ahead.
+upgradeWhileDegraded: false
+
 controller:
   # 1, 3 or 5. Several go on when one of them fails.
   replicas: 1
+  # Counts only if Helm finds no installed controller, or cannot look ('helm template', Argo CD). Kubernetes cannot change it later.
+  # Set OrderedReady if such a tool installed one controller with chart 0.1.0.
+  podManagementPolicy: Parallel
   # HOST:PORT by which routers and applications reach the controller, or the first one. Without it the name of its service in the cluster.
   address: ""
   # The same for the other controllers.
@@ -31,17 +37,54 @@ controller:
   service:
     type: ClusterIP
     annotations: {}
+  metrics:
+    # Serves /metrics by HTTPS at port 9090 of the pods, with the routers' metrics. Every pod in the cluster can read them.
+    enabled: false
+    # For the Prometheus Operator.
+    podMonitor:
+      enabled: false
+      labels: {}
   storage: 2Gi
+  # Without it the cluster's default. It cannot be changed later.
+  storageClass: ""
   # Size of the Java heap. The limit of memory needs some 500 MiB more.
   heap: 1g
   resources:
     requests: { cpu: 250m, memory: 1Gi }
     limits: { memory: 1536Mi }
+  nodeSelector: {}
+  tolerations: []
+  topologySpreadConstraints: []
+  # Replaces the default, which prefers different machines.
+  affinity: {}
+  priorityClassName: ""
+  podLabels: {}
+  podAnnotations: {}
+  # Further variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG }.
+  env: []
 
 router:
   replicas: 2
+  # HOST:PORT by which applications reach the first router, the second one, and so on. Each gets a service of its own.
+  # A router without an address is reachable only inside the cluster.
+  addresses: []
+  service:
+    # With NodePort, the port of the address is the node port.
+    type: LoadBalancer
+    annotations: {}
   storage: 100Mi
+  storageClass: ""
   heap: 1g
   resources:
     requests: { cpu: 250m, memory: 1Gi }
     limits: { memory: 1536Mi }
+  nodeSelector: {}
+  tolerations: []
+  topologySpreadConstraints: []
+  # Replaces the default, which prefers different machines.
+  affinity: {}
+  priorityClassName: ""
+  podLabels: {}
+  podAnnotations: {}
+  # Further variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG }.
+  env: []

@@ -14,7 +14,10 @@
 #   ZITI_PEKKO_DOMAIN       controller: trust domain of a new network; without it the host of the first controller
 #   ZITI_PEKKO_PASSWORD     controller, token: file with the administrator's password
 #   ZITI_PEKKO_AUTHORITY    controller: folder with the network's authority, see share_authority. Without it the first controller makes one
+#   ZITI_PEKKO_METRICS      controller: port at which it serves /metrics to everybody
 #   ZITI_PEKKO_CONTROLLER   router, token: the controller's HOST:PORT
+#   ZITI_PEKKO_PUBLIC       router, token: HOST:PORT for applications, if not ZITI_PEKKO_ADDRESS. A list with commas: the number at the end of
+#                           ZITI_PEKKO_ROUTER picks one, from 0
 #   ZITI_PEKKO_HEALTH       router: port at which it answers health checks
 #   ZITI_PEKKO_CA           token: file with the certificate of the root authority
 #   ZITI_PEKKO_ROUTER       token: the router's name; a router of this name that lost its volume is replaced
@@ -33,7 +36,7 @@ given=${ZITI_PEKKO_AUTHORITY:-}
 
 host_of() { echo "${1%:*}"; }
 
-each_of() { (IFS=,; echo $1); }
+each_of() { echo "$1" | sed 's/,/ /g'; }
 
 several() { case $controllers in *,*) ;; *) return 1 ;; esac; }
 
@@ -121,7 +124,7 @@ first_controller() {
 
 # One of several controllers must run meanwhile, because it asks the others whether they have a network.
 begin_network() {
-  heard= serves=
+  heard='' serves=
   while
     ! several || until health "$port"; do sleep 1; done
     ! said=$(@name@ controller edge init controller.yml -u admin <"$ZITI_PEKKO_PASSWORD" 2>&1)
@@ -152,6 +155,13 @@ move_controller() { # OLD-ADDRESS
   echo "$made" >controller.made
 }
 
+# A port of its own keeps the metrics off the public one.
+serve_metrics() {
+  metrics=${ZITI_PEKKO_METRICS:-}
+  sed -i '/ # ZITI_PEKKO_METRICS$/d' controller.yml
+  [ -z "$metrics" ] || sed -i "s/^web:.*/&\n  - { name: container-metrics, bindPoints: [ { interface: \"0.0.0.0:$metrics\", address: \"localhost:$metrics\" } ], apis: [ { binding: metrics } ] } # ZITI_PEKKO_METRICS/" controller.yml
+}
+
 controller() {
   [ -z "$cluster" ] || find_place
   port=${ZITI_PEKKO_PORT:-${address##*:}}
@@ -173,6 +183,7 @@ controller() {
     share_authority "$(domain_of "$old")"
     [ "$(cat controller.made)" = "$made" ] || move_controller "$old"
   fi
+  serve_metrics
   exec @name@ controller run controller.yml
 }
 
@@ -192,13 +203,32 @@ log_in() {
   done
 }
 
+# Nothing for a router beyond the end of the list.
+public_address() {
+  [ -z "${ZITI_PEKKO_PUBLIC:-}" ] || echo "$ZITI_PEKKO_PUBLIC" | sed 's/,/\n/g' | sed -n "$((${ZITI_PEKKO_ROUTER##*-} + 1))p"
+}
+
+public_host() { host_of "$(public_address)" | sed 's/[][]//g'; }
+
+lacks_public_name() {
+  [ -n "$(public_address)" ] || return 1
+  case $(sed -n '/^ *\(dns\|ip\): \[/p' router.yml) in *"\"$(public_host)\""*) return 1 ;; esac
+}
+
 new_token() {
   # The controller is near, but Docker may have handed a proxy to this container.
   unset HTTPS_PROXY https_proxy
   export ZITI_CONFIG_DIR=/tmp/login
   log_in
-  @name@ edge delete edge-router "$ZITI_PEKKO_ROUTER"
-  @name@ edge create edge-router "$ZITI_PEKKO_ROUTER" -a public -o router.jwt
+  if is_enrolled; then
+    # Only an enrollment puts a new name into the certificate. The router keeps its id and its attributes.
+    rm -f router.jwt
+    @name@ edge re-enroll edge-router "$ZITI_PEKKO_ROUTER" -o router.jwt
+    rm router/ca
+  else
+    @name@ edge delete edge-router "$ZITI_PEKKO_ROUTER"
+    @name@ edge create edge-router "$ZITI_PEKKO_ROUTER" -a public -o router.jwt
+  fi
   @name@ edge logout
 }
 
@@ -214,6 +244,19 @@ answer_health_checks() {
   sed -i "s/^web:.*/&\n  - name: health\n    bindPoints: [ { interface: \"0.0.0.0:$ZITI_PEKKO_HEALTH\", address: \"$(host_of "$address"):$ZITI_PEKKO_HEALTH\" } ]\n    apis: [ { binding: health-checks } ]/" router.yml
 }
 
+# Links keep the router's own address.
+advertise_public_address() {
+  public=$(public_address)
+  [ "$public" != "$(cat router.public 2>/dev/null || true)" ] || return 0
+  if lacks_public_name; then
+    case $(public_host) in *:*) kind=ip ;; *[!0-9.]*) kind=dns ;; *) kind=ip ;; esac
+    [ -n "$(sed -n "/^      $kind: \[/p" router.yml)" ] || sed -i "s/^    sans:\$/&\n      $kind: []/" router.yml
+    sed -i -e "s/^      $kind: \[/&\"$(public_host)\", /" -e "/^      $kind: /s/, ]/]/" router.yml
+  fi
+  sed -i "/advertise: tls:/!s/^\(      advertise: \).*/\1\"${public:-$address}\"/" router.yml
+  echo "$public" >router.public
+}
+
 router() {
   if [ ! -f router.yml ]; then
     first_router
@@ -222,6 +265,7 @@ router() {
     [ -z "$old" ] || [ "$old" = "$address" ] \
       || echo "start-node: this router was made for $old, so ZITI_PEKKO_ADDRESS=$address has no effect: docs/names-and-ports.md tells how to change the name or port of a node" >&2
   fi
+  advertise_public_address
   [ -z "${ZITI_PEKKO_HEALTH:-}" ] || answer_health_checks
   # The first Compose files handed the router the password itself.
   [ -z "${ZITI_PEKKO_PASSWORD:-}" ] || is_enrolled || new_token
@@ -231,6 +275,6 @@ router() {
 case $node in
   controller) controller ;;
   router) router ;;
-  token) is_enrolled || new_token ;;
+  token) if ! is_enrolled || lacks_public_name; then new_token; fi ;;
   *) echo "start-node: unknown node '$node' (there are: controller, router, token)" >&2; exit 2 ;;
 esac

@@ -37,15 +37,50 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- join "," $all }}
 {{- end }}
 
-{{- /* Pods of one kind on different machines, if there are enough. */}}
-{{- define "apart" -}}
+{{- /* Where the pods of one kind run. By default on different machines, if there are enough. */}}
+{{- define "placement" -}}
+{{- $own := index .root.Values .component -}}
 affinity:
+{{- if $own.affinity }} {{ toJson $own.affinity }}
+{{- else }}
   podAntiAffinity:
     preferredDuringSchedulingIgnoredDuringExecution:
       - weight: 100
         podAffinityTerm:
           topologyKey: kubernetes.io/hostname
           labelSelector: { matchLabels: { app.kubernetes.io/instance: {{ .root.Release.Name }}, app.kubernetes.io/component: {{ .component }} } }
+{{- end }}
+{{- range $key, $value := pick $own "nodeSelector" "tolerations" "topologySpreadConstraints" "priorityClassName" }}
+{{- if $value }}
+{{ $key }}: {{ toJson $value }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "podMetadata" -}}
+{{- $own := index .root.Values .component -}}
+labels: {{- include "labels" .root | nindent 2 }}
+  app.kubernetes.io/component: {{ .component }}
+  {{- with $own.podLabels }}{{ toYaml . | nindent 2 }}{{ end }}
+{{- with $own.podAnnotations }}
+annotations: {{ toJson . }}
+{{- end }}
+{{- end }}
+
+{{- /* With Parallel, Kubernetes replaces the last pod even while another one is down, and does not ask the disruption budget. */}}
+{{- define "refuseWhileDegraded" -}}
+{{- if and .set (not .root.Values.upgradeWhileDegraded) }}
+{{- $all := int .set.spec.replicas }}
+{{- $ready := dig "status" "readyReplicas" 0 .set | int }}
+{{- if and (gt $all 1) (lt $ready $all) }}
+{{- fail (printf "only %d of %d pods of %s are ready, and an upgrade would stop another one: wait until all are ready. If this upgrade is the fix, add --set upgradeWhileDegraded=true" $ready $all .set.metadata.name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Before 1.34, Kubernetes ignores minReadySeconds with Parallel. There the readiness probe does the waiting. */}}
+{{- define "waitsInProbe" -}}
+{{- if semverCompare "<1.34-0" .Capabilities.KubeVersion.Version }}yes{{ end }}
 {{- end }}
 
 {{- define "image" -}}

@@ -5,21 +5,22 @@
 {{- end }}
 {{- $now := lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-controller" $name) }}
 {{- /* With OrderedReady, the first controller would wait for a majority, and Kubernetes for the first controller. Earlier charts had it, and it cannot be
-changed. Without the cluster nobody knows whether an earlier chart made the set. */}}
-{{- $cluster := .Capabilities.APIVersions.Has "authorization.k8s.io/v1/SelfSubjectAccessReview" }}
-{{- $policy := ternary "Parallel" "OrderedReady" (or $cluster (gt $replicas 1)) }}
+changed. Values that 'helm upgrade --reuse-values' took from an earlier chart lack the newer keys. */}}
+{{- $policy := .Values.controller.podManagementPolicy | default "Parallel" }}
+{{- $metrics := .Values.controller.metrics | default dict }}
 {{- if $now }}
 {{- $policy = $now.spec.podManagementPolicy }}
 {{- if lt $replicas (int $now.spec.replicas) }}
 {{- fail (printf "controller.replicas: %d, but %d controllers run, and the remaining ones would lack a majority: remove the last ones with 'agent cluster remove', run 'kubectl scale statefulset %s-controller --replicas=%d', and repeat this command" $replicas (int $now.spec.replicas) $name $replicas) }}
 {{- end }}
+{{- end }}
 {{- if and (gt $replicas 1) (eq $policy "OrderedReady") }}
-{{- if not (contains "6262" (toJson $now.spec.template)) }}
+{{- if and $now (not (contains "6262" (toJson (dig "spec" "template" "" $now)))) }}
 {{- fail "the controller has no port for others yet: upgrade it with controller.replicas=1 first" }}
 {{- end }}
-{{- fail (printf "an earlier chart installed the controller, and its set cannot start several: run the commands for 'a network of an earlier chart' in docs/several-controllers.md, which hand over its signing authority and then delete the set %s-controller, but not its pod. Then repeat this command" $name) }}
+{{- fail (printf "the set of the controller has podManagementPolicy OrderedReady, which cannot start several: run the commands for 'a network of an earlier chart' in docs/several-controllers.md, which hand over its signing authority and then delete the set %s-controller, but not its pod. Then repeat this command with controller.podManagementPolicy=Parallel" $name) }}
 {{- end }}
-{{- end }}
+{{- include "refuseWhileDegraded" (dict "root" . "set" $now) }}
 {{- $addresses := include "addresses" . | splitList "," }}
 {{- range $i := until $replicas }}
 {{- $port := index $addresses $i | splitList ":" | last | int }}
@@ -74,7 +75,7 @@ spec:
   policyTypes: [ Ingress ]
   ingress:
     # Some networks do not know ranges, and take their first port only.
-    - ports: [ { port: 1280 }, { port: 1, endPort: 6261 }, { port: 6263, endPort: 65535 } ]
+    - ports: [ { port: 1280 }, { port: 9090 }, { port: 1, endPort: 6261 }, { port: 6263, endPort: 65535 } ]
     - ports: [ { port: 6262 } ]
       from:
         - podSelector:
@@ -107,12 +108,10 @@ spec:
     matchLabels: {{- include "labels" . | nindent 6 }}
       app.kubernetes.io/component: controller
   template:
-    metadata:
-      labels: {{- include "labels" . | nindent 8 }}
-        app.kubernetes.io/component: controller
+    metadata: {{- include "podMetadata" (dict "root" . "component" "controller") | nindent 6 }}
     spec:
       {{- include "pod" . | nindent 6 }}
-      {{- include "apart" (dict "root" . "component" "controller") | nindent 6 }}
+      {{- include "placement" (dict "root" . "component" "controller") | nindent 6 }}
       containers:
         - name: controller
           {{- include "image" . | nindent 10 }}
@@ -130,12 +129,19 @@ spec:
             {{- if .Values.controller.authorities }}
             - { name: SSL_CERT_FILE, value: /run/authorities/ca.crt }
             {{- end }}
+            {{- if $metrics.enabled }}
+            - { name: ZITI_PEKKO_METRICS, value: "9090" }
+            {{- end }}
+            {{- with .Values.controller.env }}{{ toYaml . | nindent 12 }}{{ end }}
           ports:
             - { name: apis, containerPort: 1280 }
             - { name: cluster, containerPort: 6262 }
+            {{- if $metrics.enabled }}
+            - { name: metrics, containerPort: 9090 }
+            {{- end }}
           # Looks for the open port without a connection, which the controller would log.
           startupProbe: { exec: { command: [ health ] }, periodSeconds: 2, failureThreshold: 150 }
-          readinessProbe: { httpGet: { path: /health-checks/ready, port: apis, scheme: HTTPS }, periodSeconds: 10, timeoutSeconds: 5 }
+          readinessProbe: { httpGet: { path: /health-checks/ready, port: apis, scheme: HTTPS }, periodSeconds: 10, timeoutSeconds: 5{{ if and (gt $replicas 1) (include "waitsInProbe" .) }}, successThreshold: 3{{ end }} }
           livenessProbe: { httpGet: { path: /health-checks/live, port: apis, scheme: HTTPS }, periodSeconds: 20, timeoutSeconds: 5 }
           resources: {{- toYaml .Values.controller.resources | nindent 12 }}
           volumeMounts:
@@ -155,4 +161,7 @@ spec:
     - metadata: { name: data }
       spec:
         accessModes: [ ReadWriteOnce ]
+        {{- with .Values.controller.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
         resources: { requests: { storage: {{ .Values.controller.storage }} } }

@@ -1,4 +1,30 @@
 {{- $name := include "name" . }}
+{{- include "refuseWhileDegraded" (dict "root" . "set" (lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-router" $name))) }}
+{{- $public := .Values.router.addresses | default list }}
+{{- $service := .Values.router.service | default dict }}
+{{- if gt (len $public) (int .Values.router.replicas) }}
+{{- fail (printf "router.addresses has %d addresses, but router.replicas is %d (expected: at most one address for each router)" (len $public) (int .Values.router.replicas)) }}
+{{- end }}
+{{- range $i, $address := $public }}
+# For applications outside the cluster. Each router has a service of its own, because an application chooses its routers.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-router-{{ $i }}
+  labels: {{- include "labels" $ | nindent 4 }}
+  {{- with $service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ $service.type | default "LoadBalancer" }}
+  selector: {{- include "labels" $ | nindent 4 }}
+    app.kubernetes.io/component: router
+    statefulset.kubernetes.io/pod-name: {{ $name }}-router-{{ $i }}
+  ports:
+    {{- $port := splitList ":" $address | last | int }}
+    - { name: edge, port: {{ $port }}, targetPort: edge{{ if eq (toString $service.type) "NodePort" }}, nodePort: {{ $port }}{{ end }} }
+---
+{{- end }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -39,12 +65,10 @@ spec:
     matchLabels: {{- include "labels" . | nindent 6 }}
       app.kubernetes.io/component: router
   template:
-    metadata:
-      labels: {{- include "labels" . | nindent 8 }}
-        app.kubernetes.io/component: router
+    metadata: {{- include "podMetadata" (dict "root" . "component" "router") | nindent 6 }}
     spec:
       {{- include "pod" . | nindent 6 }}
-      {{- include "apart" (dict "root" . "component" "router") | nindent 6 }}
+      {{- include "placement" (dict "root" . "component" "router") | nindent 6 }}
       initContainers:
         # Hands the router its enrollment token, and ends. So the router never sees the administrator's password.
         - name: token
@@ -55,6 +79,9 @@ spec:
             - { name: ZITI_PEKKO_CONTROLLER, value: "{{ $name }}-controller-0-cluster.{{ .Release.Namespace }}.svc:1280" }
             - { name: ZITI_PEKKO_CA, value: /run/authority/tls.crt }
             - { name: ZITI_PEKKO_PASSWORD, value: /run/authority/password }
+            {{- with $public }}
+            - { name: ZITI_PEKKO_PUBLIC, value: {{ join "," . | quote }} }
+            {{- end }}
           resources: {{- toYaml .Values.router.resources | nindent 12 }}
           volumeMounts:
             - { name: data, mountPath: /var/lib/{{ .Chart.Name }} }
@@ -70,12 +97,16 @@ spec:
             - { name: ZITI_PEKKO_CONTROLLER, value: "{{ $name }}-controller-0-cluster.{{ .Release.Namespace }}.svc:1280" }
             - { name: ZITI_PEKKO_HEALTH, value: "8443" }
             - { name: ZITI_PEKKO_HEAP, value: {{ .Values.router.heap | quote }} }
+            {{- with $public }}
+            - { name: ZITI_PEKKO_PUBLIC, value: {{ join "," . | quote }} }
+            {{- end }}
+            {{- with .Values.router.env }}{{ toYaml . | nindent 12 }}{{ end }}
           ports:
             - { name: edge, containerPort: 3022 }
             - { name: health, containerPort: 8443 }
           # Looks for the open port without a connection, which the router would log.
           startupProbe: { exec: { command: [ health ] }, periodSeconds: 2, failureThreshold: 150 }
-          readinessProbe: { httpGet: { path: /health-checks/ready, port: health, scheme: HTTPS }, periodSeconds: 5, timeoutSeconds: 5 }
+          readinessProbe: { httpGet: { path: /health-checks/ready, port: health, scheme: HTTPS }, periodSeconds: 5, timeoutSeconds: 5{{ if include "waitsInProbe" . }}, successThreshold: 5{{ end }} }
           livenessProbe: { exec: { command: [ health ] }, periodSeconds: 20, timeoutSeconds: 5 }
           resources: {{- toYaml .Values.router.resources | nindent 12 }}
           volumeMounts:
@@ -92,4 +123,7 @@ spec:
     - metadata: { name: data }
       spec:
         accessModes: [ ReadWriteOnce ]
+        {{- with .Values.router.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
         resources: { requests: { storage: {{ .Values.router.storage }} } }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -286,5 +287,70 @@ class StartNodeTest {
                   - name: own
                     apis: []
                 """);
+    }
+
+    @Test
+    void aControllerServesMetricsOnlyWhileItsVariableIsSet() throws Exception {
+        controllerProgram();
+        smallestFile("ctrl1", "a.example:1280");
+        Map<String, String> without = Map.of("ZITI_PEKKO_ADDRESS", "a.example:1280");
+        Map<String, String> with = Map.of("ZITI_PEKKO_ADDRESS", "a.example:1280", "ZITI_PEKKO_METRICS", "9090");
+        start("controller", without);
+        String before = controllerFile();
+
+        start("controller", with);
+        start("controller", with);
+        assertThat(controllerFile()).containsOnlyOnce("binding: metrics").contains("0.0.0.0:9090");
+
+        start("controller", without);
+        assertThat(controllerFile()).isEqualTo(before);
+    }
+
+    /** Both containers of the pod of an enrolled router. Returns the router's file. */
+    private String startRouterWith(String publicAddresses) throws Exception {
+        Files.createDirectories(folder.resolve("router"));
+        Files.writeString(folder.resolve("router/ca"), "");
+        Files.writeString(folder.resolve("calls"), "");
+        Map<String, String> variables = new HashMap<>(Map.of(
+                "ZITI_PEKKO_ADDRESS", "inside:3022",
+                "ZITI_PEKKO_CONTROLLER", "c:1280",
+                "ZITI_PEKKO_CA", "ca",
+                "ZITI_PEKKO_ROUTER", "net-router-1",
+                "ZITI_PEKKO_PUBLIC", publicAddresses));
+        start("token", variables);
+        variables.put("ZITI_PEKKO_PASSWORD", "");
+        start("router", variables);
+        return Files.readString(folder.resolve("router.yml"));
+    }
+
+    @Test
+    void aRouterEnrollsAgainOnlyForAPublicNameThatItsCertificateLacks() throws Exception {
+        controllerProgram();
+        String reEnroll = "edge re-enroll edge-router net-router-1 -o router.jwt";
+        Files.writeString(
+                folder.resolve("router.yml"),
+                SmallestFiles.router(
+                        "router",
+                        TransportAddress.parse("tls:inside:3022"),
+                        TransportAddress.parse("tls:c:1280"),
+                        false));
+
+        assertThat(startRouterWith("r0.example:443,r1.example:443"))
+                .contains(
+                        "advertise: \"r1.example:443\"\n",
+                        "advertise: tls:inside:3022\n",
+                        "dns: [\"r1.example\", \"inside\"]\n");
+        assertThat(calls()).contains(reEnroll).noneMatch(call -> call.startsWith("edge delete"));
+        assertThat(folder.resolve("router/ca")).doesNotExist();
+
+        assertThat(startRouterWith("r0.example:443,r1.example:8443")).contains("advertise: \"r1.example:8443\"\n");
+        assertThat(calls()).doesNotContain(reEnroll);
+
+        assertThat(startRouterWith("r0.example:443,[fd00::1]:443"))
+                .contains("advertise: \"[fd00::1]:443\"\n", "      ip: [\"fd00::1\"]\n");
+        assertThat(calls()).contains(reEnroll);
+
+        assertThat(startRouterWith("r0.example:443")).contains("advertise: \"inside:3022\"\n");
+        assertThat(calls()).doesNotContain(reEnroll);
     }
 }
