@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.zitipekko</groupId>
   <artifactId>ziti-pekko</artifactId>
@@ -7,12 +7,18 @@
   <packaging>pom</packaging>
   <name>ziti-pekko</name>
   <description>A zero-trust overlay network, wire-compatible with OpenZiti, on Apache Pekko</description>
+  <url>${repository.url}</url>
   <licenses>
     <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0.txt</url><distribution>repo</distribution></license>
   </licenses>
   <developers><developer><name>The ziti-pekko maintainers</name></developer></developers>
   <!-- The same for every module. -->
-  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false"><connection>scm:git:${repository.url}</connection><url>${repository.url}</url></scm>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${repository.url}</connection>
+    <developerConnection>scm:git:${repository.url}</developerConnection>
+    <url>${repository.url}</url>
+    <tag>${repository.commit}</tag>
+  </scm>
 
   <modules>
     <module>bom</module>
@@ -87,8 +93,9 @@
     <license.plugin.version>2.7.1</license.plugin.version>
     <spotless.version>2.46.1</spotless.version>
     <surefire.version>3.5.4</surefire.version>
-    <!-- Where the published sources can be fetched: -Drepository.url=URL. -->
+    <!-- Where the published sources can be fetched. './ziti-pekko package maven' sets both. -->
     <repository.url>.</repository.url>
+    <repository.commit>HEAD</repository.commit>
     <module.name>${project.groupId}</module.name>
     <!-- Only the modules for applications are published; they say so. -->
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -385,6 +392,20 @@
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.11.3</version>
             <configuration><doclint>none</doclint><quiet>true</quiet><notimestamp>true</notimestamp><detectOfflineLinks>false</detectOfflineLinks></configuration>
             <executions><execution><id>documentation</id><phase>package</phase><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Signatures for Maven Central: docs/releasing.md -->
+      <id>signed</id>
+      <activation><property><name>gpg.keyname</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-gpg-plugin</artifactId><version>3.2.8</version>
+            <configuration><skip>${maven.deploy.skip}</skip></configuration>
+            <executions><execution><id>signatures</id><phase>verify</phase><goals><goal>sign</goal></goals></execution></executions>
           </plugin>
         </plugins>
       </build>

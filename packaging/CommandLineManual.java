@@ -22,9 +22,6 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * commands below it.
  */
 public final class CommandLineManual {
-    /** Measures networks of a source tree, and is in no package. */
-    private static final String LEFT_OUT = "bench";
-
     private final CommandSpec program;
     private final String name;
     private final String version;
@@ -278,7 +275,7 @@ public final class CommandLineManual {
         return command.subcommands().values().stream()
                 .map(CommandLine::getCommandSpec)
                 .distinct()
-                .filter(each -> !each.usageMessage().hidden() && !LEFT_OUT.equals(each.name()))
+                .filter(each -> !each.usageMessage().hidden())
                 .toList();
     }
 

@@ -19,16 +19,21 @@ die() { say "$1"; exit 1; }
 name=$(sed -n 's:^  <artifactId>\(.*\)</artifactId>$:\1:p' "$root/pom.xml" | head -n 1)
 version=$(sed -n 's:^ *<revision>\(.*\)</revision>$:\1:p' "$root/pom.xml" | head -n 1)
 about=$(sed -n 's:^  <description>\(.*\)</description>$:\1:p' "$root/pom.xml" | head -n 1)
+for kind in "${kinds[@]}"; do
+  case $kind in tar | deb | image | chart | maven) ;; *) die "there is no package '$kind' (there are: tar deb image chart maven)" ;; esac
+done
+read -r commit committed <<<"$("$packaging/commit.sh")"
 # Every file is as old as the commit, so that the same commit gives the same packages.
-epoch=${SOURCE_DATE_EPOCH:-$(git -C "$root" log -1 --format=%ct 2>/dev/null || date -d "$(sed -n 's:.*<project.build.outputTimestamp>\(.*\)</.*:\1:p' "$root/pom.xml")" +%s)}
+epoch=${SOURCE_DATE_EPOCH:-${committed:-$(date -d "$(sed -n 's:.*<project.build.outputTimestamp>\(.*\)</.*:\1:p' "$root/pom.xml")" +%s)}}
 export SOURCE_DATE_EPOCH=$epoch
-out=$root/dist
+out=${ZITI_PEKKO_PACKAGE_FOLDER:-$root/dist}
 # The JVM leaves classes out of its archive when their folder has a space in its name, and starts would be slow.
 case ${TMPDIR:-} in '' | [!/]* | *[!A-Za-z0-9/._-]*) temporary=/tmp ;; *) temporary=$TMPDIR ;; esac
 work=$(mktemp -d "$temporary/$name-package.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 umask 022
 mkdir -p "$out"
+out=$(cd "$out" && pwd)
 
 # The libraries for applications are the same for all systems.
 if [ "${kinds[*]}" != maven ]; then
@@ -41,8 +46,8 @@ if [ "${kinds[*]}" != maven ]; then
 fi
 
 filled() { # TEMPLATE: with the names in place of their marks
-  sed -e "s:@name@:$name:g" -e "s:@version@:$version:g" -e "s:@about@:$about:g" -e "s:@main@:$main:g" -e "s:@java@:$java_version:g" \
-    -e "s:@architecture@:$architecture:g" "$1"
+  sed -e "s:@name@:$name:g" -e "s:@version@:$version:g" -e "s:@about@:$about:g" -e "s:@main@:$main:g" -e "s:@java@:${java_version:-}:g" \
+    -e "s:@architecture@:$architecture:g" -e "s:@commit@:${commit:-unknown}:g" "$1"
 }
 
 aged() { find "$1" -exec touch -h -d "@$epoch" {} +; }
@@ -60,13 +65,29 @@ libraries() { ldd "$@" 2>/dev/null | sed -n 's/.*=> \(\/.*\) (0x.*/\1/p' | sort 
 c_library() { find "$1" -name '*.so' -exec grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -uV | tail -n 1 | sed 's/GLIBC_//'; }
 
 . "$packaging/jvm-options.sh"
+. "$packaging/jdk.sh"
 . "$packaging/tree.sh"
 tree=$work/$name-$version
-java_version=$("$java_home/bin/java" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java.specification.version = \([0-9]*\).*/\1/p')
-case " ${kinds[*]} " in *' tar '* | *' deb '* | *' image '*) make_tree ;; esac
-for kind in "${kinds[@]}"; do
+case " ${kinds[*]} " in *' tar '* | *' deb '* | *' image '*)
+  jdk=$(choose_jdk "$java_home")
+  java_version=$(jdk_fact "$jdk" JAVA_VERSION)
+  say "the packages get Java $java_version of $jdk"
+  java_version=${java_version%%.*}
+  warn_of_old_jdk "$jdk" "$(date +%F)"
+  make_tree ;;
+esac
+# Side by side, because each compresses the whole tree.
+makers=()
+for kind in $(printf '%s\n' "${kinds[@]}" | sort -u); do
   case $kind in
-    tar | deb | image | chart | maven) . "$packaging/$kind/build.sh" ;;
-    *) die "there is no package '$kind' (there are: tar deb image chart maven)" ;;
-  esac
+    tar) . "$packaging/tar/build.sh" ;;
+    deb) . "$packaging/deb/build.sh" ;;
+    image) . "$packaging/image/build.sh" ;;
+    chart) . "$packaging/chart/build.sh" ;;
+    maven) . "$packaging/maven/build.sh" ;;
+  esac &
+  makers+=($!)
 done
+failed=0
+for maker in "${makers[@]}"; do wait "$maker" || failed=1; done
+exit $failed

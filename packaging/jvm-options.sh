@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Options of the Java virtual machine for each start of the program. The scripts of the source tree and of the packages include this file.
 
 # $1: version of Java, $2: the program's command. Prints the options, separated by spaces.

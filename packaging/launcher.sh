@@ -1,6 +1,7 @@
 #!/bin/sh
 # Runs the program with the Java runtime of this package. Needs nothing but a shell.
 set -eu
+java=@java@
 typed=$0
 [ "$(command -v @name@ || true)" != "$0" ] || typed=@name@
 # Messages tell users to type it again.
@@ -11,25 +12,26 @@ while [ -L "$program" ]; do
   case $next in /*) program=$next ;; *) program=${program%/*}/$next ;; esac
 done
 home=$(cd "${program%/*}/.." && pwd -P)
+# shellcheck source=jvm-options.sh
 . "$home/lib/jvm-options.sh"
 set_locale
 
 # Before Java 25 the archive of classes is valid for jars with the paths that they had when it was made. By this descriptor they have the same paths
 # wherever the package lies.
 lib=$home/lib
-if [ @java@ -lt 25 ] && [ -d /proc/self/fd ]; then
+if [ $java -lt 25 ] && [ -d /proc/self/fd ]; then
   exec 9<"$lib"
   lib=/proc/self/fd/9
 fi
 classpath=
-for jar in $(cat "$home/lib/classpath"); do
+while read -r jar; do
   classpath=$classpath${classpath:+:}$lib/$jar
-done
-options=$(jvm_options @java@ "${1:-}")
+done <"$home/lib/classpath"
+options=$(jvm_options $java "${1:-}")
 set -- -cp "$classpath" @main@ "$@"
 # shellcheck disable=SC2086
 set -- ${ZITI_PEKKO_JAVA_OPTS:-} "$@"
 # The build makes the archive by a run without one.
-[ ! -f "$home/lib/classes.jsa" ] || set -- "$(archive_option use @java@ "$home/lib/classes.jsa")" "$@"
+[ ! -f "$home/lib/classes.jsa" ] || set -- "$(archive_option use $java "$home/lib/classes.jsa")" "$@"
 # shellcheck disable=SC2086
 exec "$home/runtime/bin/java" $options "-Dziti.program=$typed" "-Dziti.launcher=$home/bin/@name@" "$@"

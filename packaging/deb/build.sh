@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154 # packaging/build.sh sets the variables.
 # For Debian, Ubuntu and their relatives: the program below /usr, units of systemd, a user of its own. Made without their tools.
 make_deb() {
   local files=$work/deb control=$work/control program=usr/lib/$name package=$out/${name}_${version}_$architecture.deb file
@@ -11,7 +12,7 @@ make_deb() {
   cp "$tree/share/completion/_$name" "$files/usr/share/zsh/vendor-completions"
   cp "$tree/share/completion/$name.fish" "$files/usr/share/fish/vendor_completions.d"
   cat "$root/NOTICE" "$root/LICENSE" "$tree/THIRD-PARTY.txt" >"$files/usr/share/doc/$name/copyright"
-  cp -R "$tree"/share/{grafana,prometheus} "$files/usr/share/doc/$name"
+  cp -R "$tree"/{share/{grafana,prometheus},*.md,docs} "$files/usr/share/doc/$name"
   for file in controller router; do filled "$packaging/deb/$file.service" >"$files/usr/lib/systemd/system/$name-$file.service"; done
   filled "$packaging/deb/environment" >"$files/etc/default/$name"
   printf '/etc/default/%s\n' "$name" >"$control/conffiles"
@@ -20,8 +21,9 @@ make_deb() {
     chmod 755 "$control/$file"
   done
   # A later build of the same version is an upgrade, too.
-  { filled "$packaging/deb/control" | sed "s:@release@:$version+$(date -u -d "@$epoch" +%Y%m%d%H%M):"
-    printf 'Depends: adduser, libc6 (>= %s), libgcc-s1, libstdc++6, zlib1g\n' "$(c_library "$files/$program/runtime")"
+  { filled "$packaging/deb/control" | sed "s:@release@:$version+$(date -u -d "@$epoch" +%Y%m%d%H%M)${commit:+.g${commit/-/.}}:"
+    printf 'Maintainer: %s\n' "$(maintainer)"
+    printf 'Depends: adduser, init-system-helpers, libc6 (>= %s), libgcc-s1, libstdc++6, zlib1g\n' "$(c_library "$files/$program/runtime")"
     printf 'Installed-Size: %s\n' "$(du -sk --apparent-size "$files" | cut -f 1)"; } >"$control/control"
   (cd "$files" && find etc usr -type f -print0 | LC_ALL=C sort -z | xargs -0 md5sum) >"$control/md5sums"
   # The format 'ar', with these members in this order.
@@ -31,6 +33,16 @@ make_deb() {
   { printf '!<arch>\n'
     for file in debian-binary control.tar.gz data.tar.gz; do member "$work/$file"; done; } >"$package"
   say "made ${package#"$PWD/"}"
+}
+
+# Whoever builds the package maintains it. Debian's own tools read the same variables.
+maintainer() {
+  local address=${DEBEMAIL:-$(git -C "$root" config user.email 2>/dev/null || true)}
+  [ -n "$address" ] || say "warning: the Debian package names root@localhost as its maintainer: set DEBEMAIL"
+  case $address in
+    *'<'*) printf %s "$address" ;;
+    *) printf '%s <%s>' "${DEBFULLNAME:-The $name maintainers}" "${address:-root@localhost}" ;;
+  esac
 }
 
 member() { # FILE: with its header; each member begins at an even place

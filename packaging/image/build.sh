@@ -1,6 +1,11 @@
+# shellcheck shell=bash disable=SC2154 # packaging/build.sh sets the variables.
 # An image for Docker, Podman and Kubernetes, made without any of them: the program and what it needs of this machine's C library. The archive has
 # both forms that tools read, the layout of the Open Container Initiative and the list 'manifest.json' of 'docker load'.
 user=10001
+# The program, Java, the shell's commands, the C library. THIRD-PARTY.txt and /usr/share/doc in the image have the others.
+licenses='Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0 AND GPL-3.0-or-later AND LGPL-2.1-or-later AND LicenseRef-others'
+# shellcheck source=notices.sh
+. "$packaging/image/notices.sh"
 
 make_image() {
   local files=$work/image layout=$work/layout program=/usr/lib/$name package=$out/$name-$version-$platform.image.tar layer script
@@ -30,7 +35,7 @@ make_image() {
   "Entrypoint":["$program/bin/$name"],"Cmd":["quickstart"],
   "Healthcheck":{"Test":["CMD","$program/bin/health"],"Interval":15000000000,"Timeout":5000000000,"StartPeriod":300000000000,"Retries":3},
   "Labels":{"org.opencontainers.image.title":"$name","org.opencontainers.image.version":"$version","org.opencontainers.image.description":"$about",
-   "org.opencontainers.image.licenses":"Apache-2.0"}},
+   "org.opencontainers.image.revision":"${commit:-unknown}","org.opencontainers.image.licenses":"$licenses"}},
  "rootfs":{"type":"layers","diff_ids":[${digests#,}]}}
 JSON
   )
@@ -93,6 +98,7 @@ make_system() {
   # Without it the JVM could not read names of files beyond ASCII.
   for library in /usr/lib/locale/C.utf8 /usr/lib/locale/C.UTF-8; do [ ! -d "$library" ] || cp -RL "$library" "$system/usr/lib/locale"; done
   [ ! -f /etc/ssl/certs/ca-certificates.crt ] || cp -L /etc/ssl/certs/ca-certificates.crt "$system/etc/ssl/certs"
+  add_notices "$system" "$shell"
   printf 'root:x:0:0::/:/bin/sh\n%s:x:%s:0::/var/lib/%s:/bin/sh\n' "$name" "$user" "$name" >"$system/etc/passwd"
   printf 'root:x:0:\n' >"$system/etc/group"
   printf 'hosts: files dns\n' >"$system/etc/nsswitch.conf"

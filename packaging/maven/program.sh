@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Prints the Maven that builds. Without one, or with one that is too old, it is the wrapper, which loads Maven at its first call.
 # $root or $here is the source tree.
 maven() {

@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154 # packaging/build.sh sets the variables.
 # An archive to unpack anywhere.
 package=$out/$name-$version-$platform.tar.gz
 archived "$work" "$name-$version" | gzip -n -3 >"$package"

@@ -2,6 +2,8 @@ package io.zitipekko.command;
 
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -10,6 +12,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "bench",
+        modelTransformer = BenchCommand.HiddenInPackages.class,
         description = "Measure the performance of networks on this machine.",
         footer = {"", "The first run builds the bench. After that, this page also lists its options."})
 public final class BenchCommand implements Runnable {
@@ -21,6 +24,15 @@ public final class BenchCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new CommandFailure("only the script can start the bench: run ./ziti-pekko bench");
+        throw new CommandFailure("the bench needs a source tree: run ./ziti-pekko bench there");
+    }
+
+    /** No package has the bench, so their help, manual pages and completions leave it out. */
+    static final class HiddenInPackages implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec bench) {
+            bench.usageMessage().hidden(Launcher.packaged().isPresent());
+            return bench;
+        }
     }
 }

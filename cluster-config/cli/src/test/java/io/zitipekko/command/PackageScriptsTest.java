@@ -26,6 +26,7 @@ class PackageScriptsTest {
         Files.writeString(system.resolve("etc/ziti-pekko/controller.yml"), "v: 3");
         program("adduser", "#!/bin/sh\n");
         program("systemctl", "#!/bin/sh\necho \"$*\" >>" + system.resolve("calls") + "\n");
+        program("deb-systemd-invoke", "#!/bin/sh\n[ -e " + system.resolve("forbidden") + " ] || systemctl \"$@\"\n");
     }
 
     private void program(String name, String text) throws IOException {
@@ -68,5 +69,18 @@ class PackageScriptsTest {
         assertThat(Files.readAllLines(system.resolve("calls")))
                 .contains("try-restart ziti-pekko-controller.service")
                 .noneMatch(call -> call.startsWith("start "));
+    }
+
+    /** {@code deb-systemd-invoke} asks {@code policy-rc.d}, and {@code systemctl} does not. */
+    @Test
+    void noNodeIsStartedOrStoppedIfTheAdministratorForbidsIt() throws Exception {
+        Files.createFile(system.resolve("forbidden"));
+
+        run("prerm", "remove");
+        run("preinst", "install", "0.1.0", "0.2.0");
+        run("postinst", "configure", "0.1.0");
+
+        assertThat(Files.readAllLines(system.resolve("calls")))
+                .noneMatch(call -> call.contains("start") || call.contains("stop"));
     }
 }

@@ -1,0 +1,45 @@
+# shellcheck shell=bash
+# Chooses the JDK whose runtime the packages carry. Needs the functions 'say' and 'die'.
+
+jdk_fact() { sed -n "s/^$2=\"\(.*\)\"\$/\1/p" "$1/release" 2>/dev/null || true; } # JDK KEY
+
+makes_runtimes() { # JDK
+  [ -x "$1/bin/jlink" ] || return 1
+  # From Java 24 on, a JDK without the folder may be able to make a runtime of itself.
+  [ -d "$1/jmods" ] || [[ $("$1/bin/jlink" --help) == *'run-time image enabled'* ]]
+}
+
+fits_packages() { # JDK: a finished long-term release (17, 21, 25, …) for this machine
+  local feature
+  feature=$(jdk_fact "$1" JAVA_VERSION)
+  feature=${feature%%.*}
+  [[ $feature =~ ^[0-9]+$ ]] && ((feature >= 17 && feature % 4 == 1)) || return 1
+  [ "$(jdk_fact "$1" OS_ARCH | sed s/amd64/x86_64/)" = "$(uname -m)" ] || return 1
+  # The launcher has options that only HotSpot knows.
+  ! grep -qiE '^(JAVA_RUNTIME_VERSION=.*-(ea|beta)|LIBC="musl|JVM_VARIANT="openj9)' "$1/release" && makes_runtimes "$1"
+}
+
+newest_jdk() { # FOLDER...: prints nothing if none fits
+  local jdk
+  for jdk; do
+    if fits_packages "$jdk"; then printf '%s\t%s\n' "$(jdk_fact "$jdk" JAVA_VERSION)" "$jdk"; fi
+  done | sort -t $'\t' -k 1,1V | tail -n 1 | cut -f 2
+}
+
+choose_jdk() { # JDK-THAT-BUILDS
+  local jdk=${ZITI_PEKKO_PACKAGE_JDK:-} home=${HOME:-}
+  [ -n "$jdk" ] || jdk=$(newest_jdk "$1" /usr/{lib,lib64}/jvm/* /usr/java/* /opt/{java/*,*jdk*} /opt/hostedtoolcache/Java_*/*/* \
+    "$home"/{.sdkman/candidates/java,.jdks,.asdf/installs/java,.local/share/mise/installs/java}/*)
+  jdk=${jdk:-$1}
+  makes_runtimes "$jdk" || die "$jdk cannot make a Java runtime: install a whole JDK with 'bin/jlink' and 'jmods' (Debian: default-jdk-headless), or name one in ZITI_PEKKO_PACKAGE_JDK"
+  printf %s "$jdk"
+}
+
+# The JDK gets security fixes every three months.
+warn_of_old_jdk() { # JDK TODAY
+  local released
+  released=$(jdk_fact "$1" JAVA_VERSION_DATE)
+  if [ -n "$released" ] && [[ $(date -d "$released + 4 months" +%F) < $2 ]]; then
+    say "warning: this Java is from $released, so it lacks security fixes. Update the JDK before you ship these packages"
+  fi
+}
