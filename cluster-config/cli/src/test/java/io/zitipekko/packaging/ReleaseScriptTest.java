@@ -1,0 +1,105 @@
+package io.zitipekko.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.packaging.SourceTree.Result;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The command that makes a release, in a real git repository, with stand-ins for the builds. */
+@EnabledOnOs(OS.LINUX)
+class ReleaseScriptTest {
+    private static final String RELEASE = "packaging/release/make.sh";
+
+    private SourceTree tree;
+    private String start;
+
+    @BeforeEach
+    void aTreeThatIsReady(@TempDir Path folder) throws Exception {
+        tree = new SourceTree(folder)
+                .with(
+                        ".gitignore",
+                        RELEASE,
+                        "packaging/commit.sh",
+                        "packaging/maven/address.sh",
+                        "packaging/maven/program.sh");
+        tree.write("pom.xml", "<revision>0.7.0</revision>\n");
+        tree.write(
+                "CHANGELOG.md", "# Changelog\n\n## 0.7.0 (unreleased)\n\n### Added\n\n- New.\n\n## 0.6.0\n\n- Old.\n");
+        for (String page : new String[] {"README.md", "docs/install.md", "docs/sdk.md"}) {
+            tree.write(page, "tar xzf ziti-pekko-0.7.0-linux-x64.tar.gz\n");
+        }
+        tree.write("bin/mvn", "#!/bin/sh\necho Apache Maven 3.9.9\n");
+        tree.write("bin/jar", "#!/bin/sh\necho bundle >\"$4\"\n");
+        tree.write("packaging/release/sdk-baseline.sh", "#!/bin/sh\necho api >baseline\n");
+        tree.write("packaging/release/data-fixture.sh", "#!/bin/sh\necho data >fixture\n");
+        tree.write(
+                "ziti-pekko",
+                """
+                #!/bin/sh -e
+                [ "$1" = package ] || exit 0
+                out=$ZITI_PEKKO_PACKAGE_FOLDER program=target/ziti-pekko-0.7.0/bin/ziti-pekko
+                mkdir -p "$out/maven" "${program%/*}"
+                echo "echo 'ziti-pekko 0.7.0 (commit $(packaging/commit.sh | cut -d ' ' -f 1))'" >$program
+                chmod +x $program
+                tar -C target -czf "$out/ziti-pekko-0.7.0-linux-x64.tar.gz" .
+                echo "POMs for $ZITI_PEKKO_URL"
+                """);
+        start = tree.commit();
+        tree.run("git remote add origin git@git.example.net:team/net.git");
+    }
+
+    @Test
+    void theTagHasTheGuardsAndTheDatedChangelogAndThePackagesHaveChecksums() throws Exception {
+        assertThat(tree.run(RELEASE)).contains("POMs for https://git.example.net/team/net");
+
+        assertThat(tree.run("git describe; git status --porcelain; git rev-parse --short=8 main~"))
+                .isEqualTo("v0.7.0\n" + start);
+        assertThat(tree.run("git show v0.7.0:baseline v0.7.0:fixture")).isEqualTo("api\ndata");
+        assertThat(tree.run("cat CHANGELOG.md")).containsPattern("\n## 0.7.0 \\(\\d{4}-\\d\\d-\\d\\d\\)\n");
+        assertThat(tree.run("git cat-file tag v0.7.0")).endsWith("ziti-pekko 0.7.0\n\n### Added\n\n- New.");
+        assertThat(tree.run("cd dist/release-0.7.0; sha256sum -c SHA256SUMS").lines())
+                .containsExactly(
+                        "ziti-pekko-0.7.0-linux-x64.tar.gz: OK",
+                        "ziti-pekko-0.7.0-maven.zip: OK",
+                        "ziti-pekko-0.7.0-source.tar.gz: OK");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "touch forgotten | uncommitted changes",
+                "git tag v0.7.0 | 0.7.0 is released already",
+                "git remote remove origin | add --url",
+                "export ZITI_PEKKO_URL=https://user:secret@example.net | no plain web address",
+                "sed -i s/0.7.0/0.8.0/ CHANGELOG.md; git commit -qam x | must have the heading",
+                "sed -i /New/d CHANGELOG.md; git commit -qam x | lists no change for 0.7.0",
+                "sed -i s/0.7.0/0.6.0/ README.md; git commit -qam x | README.md:1:",
+                "sed -i s/0.7.0/0.7.0-SNAPSHOT/ pom.xml; git commit -qam x | expected: three numbers"
+            })
+    void aTreeThatIsNotReadyIsRefused(String fault, String message) throws Exception {
+        Result result = tree.attempt(fault + "; " + RELEASE);
+
+        assertThat(result.code()).isOne();
+        assertThat(result.output()).contains(message).doesNotContain("building", "secret");
+    }
+
+    @Test
+    void aFailedBuildLeavesTheCloneAsItWas() throws Exception {
+        tree.write("ziti-pekko", "#!/bin/sh\n[ \"$1\" != package ] || exit 7\n");
+        String before = tree.commit();
+
+        assertThat(tree.attempt(RELEASE).code()).isEqualTo(7);
+
+        assertThat(tree.run("git rev-parse --short=8 HEAD; git tag; git status --porcelain --ignored"))
+                .isEqualTo(before);
+        assertThat(tree.run("git worktree list")).hasLineCount(1);
+    }
+}
