@@ -19,7 +19,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId>
         <!-- Not the versions of other people's libraries, which the parent has. -->
-        <configuration><pomElements><dependencyManagement>resolve</dependencyManagement><properties>remove</properties></pomElements></configuration>
+        <configuration><pomElements><dependencyManagement>keep</dependencyManagement><properties>remove</properties></pomElements></configuration>
       </plugin>
     </plugins>
   </build>

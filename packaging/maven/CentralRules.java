@@ -41,6 +41,8 @@ public final class CentralRules {
 
     private static final Map<String, String> CHECKSUMS = Map.of(".md5", "MD5", ".sha1", "SHA-1");
 
+    private static final String OWN_VERSION = "${project.version}";
+
     private final Path repository;
     private final boolean signed;
     private final List<String> faults = new ArrayList<>();
@@ -75,8 +77,10 @@ public final class CentralRules {
         for (String element : List.of("url", "scm/url")) {
             require(text(project, element).matches("https?://.+"), pom, "has no web address as " + element);
         }
-        require(!project.getTextContent().contains("${"), pom, "has an unresolved variable");
-        require(!project.getTextContent().contains("-SNAPSHOT"), pom, "names a snapshot");
+        // Maven knows this one variable without the parent.
+        String content = project.getTextContent().replace(OWN_VERSION, "");
+        require(!content.contains("${"), pom, "has an unresolved variable");
+        require(!content.contains("-SNAPSHOT"), pom, "names a snapshot");
         require(text(project, "repositories").isEmpty(), pom, "names other repositories");
         ownDependencies(pom, project);
         file(pom);
@@ -94,7 +98,8 @@ public final class CentralRules {
                 .newXPath()
                 .evaluate("(parent|.//dependency)[groupId='" + group + "']", project, XPathConstants.NODESET);
         for (int i = 0; i < needed.getLength(); i++) {
-            Path other = Path.of(text(needed.item(i), "artifactId"), text(needed.item(i), "version"));
+            String version = text(needed.item(i), "version").replace(OWN_VERSION, text(project, "version"));
+            Path other = Path.of(text(needed.item(i), "artifactId"), version);
             require(
                     Files.isDirectory(
                             repository.resolve(group.replace('.', '/')).resolve(other)),
