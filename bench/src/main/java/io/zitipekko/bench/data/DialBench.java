@@ -43,6 +43,8 @@ public final class DialBench implements Bench {
     @Override
     public void run(Setting setting) throws Exception {
         Floors floors = setting.floors();
+        // The start of the network is no part of the warm-up.
+        setting.network();
         setting.warmUp("dial.8.rate", "/s", () -> rate(dial(setting, 8)));
         for (int dialers : DIALERS) {
             setting.progress().say("dial.%d", dialers);

@@ -41,6 +41,8 @@ public final class RoundTripBench implements Bench {
     @Override
     public void run(Setting setting) throws Exception {
         Floors floors = setting.floors();
+        // The start of the network is no part of the warm-up.
+        setting.network();
         int trips = (int) Math.max(1_000, setting.sizes().round().toMillis() * TRIPS_PER_SECOND * 2 / 1_000);
         setting.warmUp("rtt." + SIZES[0] + ".p50", "ms", () -> Figure.quantile(ping(setting, SIZES[0], 1_000), 0.5));
         for (int size : SIZES) {

@@ -58,6 +58,8 @@ public final class ThroughputBench implements Bench {
     @Override
     public void run(Setting setting) throws Exception {
         Floors floors = setting.floors();
+        // The start of the network is no part of the warm-up.
+        setting.network();
         boolean first = true;
         for (Case c : cases()) {
             setting.progress().say("%s", c.figure());

@@ -105,6 +105,8 @@ public final class ScaleBench implements Bench {
     }
 
     private static void warmUp(Setting setting) {
+        // The start of the network is no part of the warm-up.
+        setting.network();
         setting.warmUp("scale.circuits." + WARMING + ".rate", "MB/s", () -> {
             open(setting, WARMING);
             JsonNode moved = flow(setting);
