@@ -1,5 +1,6 @@
 package io.zitipekko.node;
 
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -34,7 +35,8 @@ public record ProductVersion(String number, Optional<SourceCommit> commit) {
     VersionInfo onTheWire(String os, String arch) {
         return new VersionInfo(
                 COMPATIBLE_WITH,
-                "ziti-pekko-" + number + commit.map(known -> "-g" + known.id()).orElse(""),
+                CapabilityLevel.CURRENT.appendTo("ziti-pekko-" + number
+                        + commit.map(known -> "-g" + known.id()).orElse("")),
                 commit.map(known -> BUILD_DATE.format(known.time())).orElse("unknown"),
                 os.startsWith("Mac") ? "darwin" : os.toLowerCase(Locale.ROOT).replaceFirst(" .*", ""),
                 switch (arch) {
