@@ -44,7 +44,8 @@
           <execution>
             <!-- The same compiled classes and all their tests once more, with the libraries of Spring Boot 4 in place of those of 3. -->
             <id>spring-boot-4</id>
-            <goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <!-- It adds to the summary of the first run, whose goal 'verify' judges both. -->
+            <goals><goal>integration-test</goal></goals>
             <configuration>
               <includes><include>**/*Test.java</include><include>**/*IT.java</include></includes>
               <forkCount>1</forkCount>
@@ -55,7 +56,6 @@
               </additionalClasspathDependencies>
               <systemPropertyVariables combine.children="append"><spring.boot.wanted>${spring.boot4.version}</spring.boot.wanted></systemPropertyVariables>
               <reportsDirectory>${project.build.directory}/failsafe-reports/spring-boot-4</reportsDirectory>
-              <summaryFile>${project.build.directory}/failsafe-reports/spring-boot-4/failsafe-summary.xml</summaryFile>
             </configuration>
           </execution>
         </executions>
