@@ -688,7 +688,9 @@ class ClientApiTest {
                 .isEqualTo("localhost:1280");
         assertThat(nobody.get("/external-jwt-signers?limit=25&offset=0").data().isArray())
                 .isTrue();
-        assertThat(texts(nobody.get("/enumerated-capabilities").data())).contains("OIDC_AUTH");
+        assertThat(texts(nobody.get("/enumerated-capabilities").data()))
+                .as("OpenZiti's Java SDK rejects a controller that announces any other")
+                .containsExactly("OIDC_AUTH", "HA_CONTROLLER");
         assertThat(client.get("/enumerated-router-capabilities").data()).isNotEmpty();
         assertThat(nobody.get("/controllers").status()).isEqualTo(401);
         SignedJWT network = SignedJWT.parse(
