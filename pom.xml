@@ -102,8 +102,13 @@
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <flatten.version>1.7.3</flatten.version>
+    <!-- Matters of taste, and warnings about what is meant so here. All others are to be heeded. -->
+    <error.prone.off>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:EqualsGetClass:OFF -Xep:IdentityHashMapUsage:OFF -Xep:JavaLangClash:OFF -Xep:JavaUtilDate:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:SystemConsoleNull:OFF -Xep:ThreadPriorityCheck:OFF -Xep:TimeInStaticInitializer:OFF -Xep:UnnecessaryLambda:OFF -Xep:UnnecessaryMethodReference:OFF -Xep:VoidUsed:OFF</error.prone.off>
+    <error.prone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:FutureReturnValueIgnored:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:EmptyCatch:ERROR -Xep:DefaultCharset:ERROR ${error.prone.off}</error.prone>
     <!-- Seconds that a test waits for a condition. -->
     <test.patience>25</test.patience>
+    <test.jvms>3</test.jvms>
+    <test.excluded>nightly</test.excluded>
     <surefire.jvm.extra/>
     <argLine/>
   </properties>
@@ -275,18 +280,15 @@
             <forkCount>1</forkCount>
             <properties>
               <configurationParameters>
-                junit.jupiter.execution.parallel.enabled=true
-                junit.jupiter.execution.parallel.mode.default=same_thread
                 junit.jupiter.execution.parallel.mode.classes.default=concurrent
-                junit.jupiter.execution.parallel.config.strategy=fixed
-                junit.jupiter.execution.parallel.config.fixed.parallelism=4
-                junit.jupiter.execution.parallel.config.fixed.max-pool-size=4
+                junit.jupiter.execution.parallel.config.fixed.parallelism=6
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size=6
               </configurationParameters>
             </properties>
             <argLine>@{argLine} -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djna.nosys=true ${surefire.jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- What the test kit gives an actor to start in: machines that build are busy. -->
-            <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience></systemPropertyVariables>
+            <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience><ziti.test.poll>20</ziti.test.poll></systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -294,8 +296,10 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>${surefire.version}</version>
           <configuration>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-            <!-- These tests mostly wait for elections and timers. Each JVM runs one class at a time, because some classes count threads and memory. -->
-            <forkCount>2</forkCount>
+            <!-- These tests mostly wait for elections and timers. Each JVM runs one class at a time, because some classes count threads and memory.
+                 A class whose tests share nothing runs four of them at a time, by @Execution. -->
+            <forkCount>${test.jvms}</forkCount>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <!-- Each machine uses the same order. In this order the longest classes begin early. -->
             <runOrder>reversealphabetical</runOrder>
             <!-- Each log has buffers of 8 MB outside the heap. Of the many that these tests start in one JVM, Pekko's streams keep some after their end. -->
@@ -316,6 +320,48 @@
           <!-- The JVM would link each text that is joined with '+' at its first use, which takes a new node a tenth of a second. -->
           <compilerArgs><arg>-XDstringConcat=inline</arg></compilerArgs>
         </configuration>
+        <!-- Error Prone takes four times as long as the compiler. So it runs in 'mvn verify' only, and with classes of its own, so that an earlier build
+             cannot make it skip a file. The goal 'compile' would publish these classes in place of the jar. -->
+        <executions>
+          <execution>
+            <id>checked-main</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>testCompile</goal></goals>
+            <configuration>
+              <compileSourceRoots><root>${project.basedir}/src/main/java</root></compileSourceRoots>
+              <outputDirectory>${project.build.directory}/checked-main</outputDirectory>
+              <proc>none</proc>
+              <annotationProcessorPaths combine.self="override">
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>${error.prone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>checked-tests</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>testCompile</goal></goals>
+            <configuration>
+              <compileSourceRoots><root>${project.basedir}/src/test/java</root></compileSourceRoots>
+              <outputDirectory>${project.build.directory}/checked-tests</outputDirectory>
+              <proc>none</proc>
+              <annotationProcessorPaths combine.self="override">
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>${error.prone} -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.2</version>
@@ -426,62 +472,15 @@
       <properties><corretto.crypto.platform>osx-x86_64</corretto.crypto.platform></properties>
     </profile>
     <profile>
-      <!-- Error Prone runs in every build but with -Dfast, which is for the edit loop only. In main code NullAway proves that nothing null is used. -->
-      <id>static-checks</id>
-      <activation><property><name>!fast</name></property></activation>
-      <properties>
-        <!-- Matters of taste, and warnings about what is meant so here. All others are to be heeded. -->
-        <error.prone.off>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:EqualsGetClass:OFF -Xep:IdentityHashMapUsage:OFF -Xep:JavaLangClash:OFF -Xep:JavaUtilDate:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:SystemConsoleNull:OFF -Xep:ThreadPriorityCheck:OFF -Xep:TimeInStaticInitializer:OFF -Xep:UnnecessaryLambda:OFF -Xep:UnnecessaryMethodReference:OFF -Xep:VoidUsed:OFF</error.prone.off>
-        <error.prone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:FutureReturnValueIgnored:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:EmptyCatch:ERROR -Xep:DefaultCharset:ERROR ${error.prone.off}</error.prone>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <annotationProcessorPaths combine.children="append">
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <compilerArgs>
-                    <arg>-XDstringConcat=inline</arg>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>${error.prone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compilerArgs>
-                    <arg>-XDstringConcat=inline</arg>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>${error.prone} -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- Fuzzes every decoder, one JVM for each, and runs no other test: mvn -Pfuzz verify [-Dfuzz.duration=10m]. CONTRIBUTING.md, section Fuzzing. -->
       <id>fuzz</id>
       <properties><skipTests>true</skipTests></properties>
     </profile>
     <profile>
-      <!-- Kills and cuts off members of the model log for some 40 minutes, and runs no other test: mvn -Pfaults -pl actors -am verify [-Dziti.seed=7]. docs/performance.md, section Faults. -->
+      <!-- Kills and cuts off members of the model log for some 40 minutes, and runs no other test: mvn -Pfaults -pl actors/controller -am verify [-Dziti.seed=7]. docs/performance.md, section Faults. -->
       <id>faults</id>
       <!-- Each restart of a member leaves something in this one JVM. -->
-      <properties><surefire.jvm.extra>-Xmx5g -XX:MaxDirectMemorySize=12g</surefire.jvm.extra></properties>
+      <properties><test.excluded/><ziti.faults>500</ziti.faults><surefire.jvm.extra>-Xmx5g -XX:MaxDirectMemorySize=12g</surefire.jvm.extra></properties>
       <build>
         <plugins>
           <plugin>
@@ -492,7 +491,7 @@
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <includes><include>**/SeededFaultsIT.java</include></includes>
-              <systemPropertyVariables combine.children="append"><ziti.faults>500</ziti.faults></systemPropertyVariables>
+              <systemPropertyVariables combine.children="append"><ziti.faults>${ziti.faults}</ziti.faults></systemPropertyVariables>
             </configuration>
           </plugin>
         </plugins>

@@ -18,13 +18,4 @@
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <!-- Keycloak's start takes all processors. Beside it, the Java SDK answers dials too late. -->
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
-        <configuration><forkCount>1</forkCount></configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

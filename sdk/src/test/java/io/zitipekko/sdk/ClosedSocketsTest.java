@@ -22,9 +22,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A program that writes much, closes its socket and ends at once. */
 @Timeout(120)
+@Execution(ExecutionMode.CONCURRENT)
 class ClosedSocketsTest {
     private static final int LENGTH = 1 << 20;
 

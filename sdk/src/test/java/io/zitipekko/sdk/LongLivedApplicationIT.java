@@ -36,11 +36,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications survive the loss of services, controllers and routers, and may start before them. */
+@Execution(ExecutionMode.CONCURRENT)
 class LongLivedApplicationIT {
     private static final ZitiOptions FAST = new ZitiOptions(
             Duration.ofSeconds(10),

@@ -41,8 +41,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** OIDC log-ins and the use of their tokens, with a small controller and router in the test, over real TLS. */
+@Execution(ExecutionMode.CONCURRENT)
 class OidcLoginIT {
     private static final ZitiOptions FAST = new ZitiOptions(
             Duration.ofSeconds(10),

@@ -50,10 +50,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The SDK with a small controller and router in the test, over real TLS. */
+@Execution(ExecutionMode.CONCURRENT)
 class ZitiContextIT {
     private static final ZitiOptions FAST = new ZitiOptions(
             Duration.ofSeconds(10),

@@ -14,5 +14,7 @@ public final class PatientTests implements BeforeAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) {
         Awaitility.setDefaultTimeout(Duration.ofSeconds(Long.getLong("ziti.test.patience", 25)));
+        // Thousands of conditions hold after a few milliseconds. Those of whole networks cost more to check.
+        Awaitility.setDefaultPollInterval(Duration.ofMillis(Long.getLong("ziti.test.poll", 100)));
     }
 }

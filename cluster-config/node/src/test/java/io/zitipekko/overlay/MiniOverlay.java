@@ -25,8 +25,6 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A controller, linked routers and SDKs in this JVM, over real TLS on loopback and from real node files. Clients use
@@ -34,8 +32,6 @@ import org.slf4j.LoggerFactory;
  * {@link #network} stops, starts and disconnects the parts. Blocking; one test at a time.
  */
 public final class MiniOverlay implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(MiniOverlay.class);
-
     /** The time limit for each step on a busy machine. */
     public static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -98,17 +94,7 @@ public final class MiniOverlay implements AutoCloseable {
         return start(routers, true, home -> {});
     }
 
-    /** Tries twice, as the build repeats a failed test, but not the network that a class starts for all of its tests. */
     private static MiniOverlay start(int routers, boolean wired, Consumer<NetworkHome> files) {
-        try {
-            return startOnce(routers, wired, files);
-        } catch (RuntimeException failure) {
-            LOG.warn("the network did not start, so another one is started", failure);
-            return startOnce(routers, wired, files);
-        }
-    }
-
-    private static MiniOverlay startOnce(int routers, boolean wired, Consumer<NetworkHome> files) {
         MiniOverlay overlay = new MiniOverlay(routers, wired);
         try {
             overlay.setUp(routers, files);

@@ -23,9 +23,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** After each fault all members are equal, and have every acknowledged change. */
 @Timeout(300)
+@Execution(ExecutionMode.CONCURRENT)
 class ClusterFaultsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -22,8 +22,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Ratis leaves empty files when it writes them on a full disk. */
+@Execution(ExecutionMode.CONCURRENT)
 class FullDiskTest {
     @TempDir
     Path folder;

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Faults that overlap, in an order that a seed decides, while all members propose changes. The members often write
  * snapshots and delete the log before them. {@code -Dziti.faults=1000 -Dziti.seed=7} makes the run longer.
  */
+@Tag("nightly")
 final class SeededFaultsIT {
     private static final int USUAL_ROUNDS = 8;
     private static final int ROUNDS = Integer.getInteger("ziti.faults", USUAL_ROUNDS);

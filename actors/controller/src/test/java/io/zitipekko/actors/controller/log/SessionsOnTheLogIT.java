@@ -33,8 +33,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Sessions of three controllers that share a real log. */
+@Execution(ExecutionMode.CONCURRENT)
 class SessionsOnTheLogIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -36,9 +36,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Members of the log come, go and talk to each other. */
 @Timeout(300)
+@Execution(ExecutionMode.CONCURRENT)
 class SeveralControllersIT {
     @TempDir
     Path folder;

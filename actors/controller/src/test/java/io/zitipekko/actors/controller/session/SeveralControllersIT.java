@@ -15,8 +15,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Sessions that are used at one controller while another one leads. */
+@Execution(ExecutionMode.CONCURRENT)
 class SeveralControllersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final Duration SOON = Duration.ofSeconds(60);
