@@ -111,6 +111,8 @@
     <test.excluded>nightly</test.excluded>
     <surefire.jvm.extra/>
     <argLine/>
+    <!-- With -am, most modules lack the test that -Dtest names. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencyManagement>

@@ -44,7 +44,7 @@ def keys(folder):
         if not file.is_file() or file.stat().st_size > 1 << 20:
             continue
         content = file.read_bytes().replace(b"\\n", b"\n")
-        for block in re.findall(rb"-----BEGIN [A-Z ]*PRIVATE KEY-----(.*?)-----END", content, re.S):
+        for block in re.findall(rb"-----BEGIN [A-Z ]*PRIVATE KEY-----(.*?)-----END", content, re.DOTALL):
             yield from (line for line in block.split() if len(line) >= 32)
 
 

@@ -17,4 +17,18 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>no-raft-in-a-router</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration><rules><bannedDependencies><excludes><exclude>org.apache.ratis</exclude></excludes></bannedDependencies></rules></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,0 +1,122 @@
+# shellcheck shell=bash
+# What .ci/run and .ci/nightly share. They include this file from the project's root.
+root=$PWD
+work=$(mktemp -d "${TMPDIR:-/tmp}/ziti-pekko-ci.XXXXXX")
+# The independent SDK and router are no part of this repository.
+peers=${ZITI_PEKKO_PEERS:-$root/../shared}
+declare -A networks=() probes=()
+
+say() { printf '\n=== %s (%s, minute %d)\n' "$1" "$(date +%T)" $((SECONDS / 60)); }
+
+finish() {
+  local code=$? name running
+  mapfile -t running < <(jobs -pr)
+  [ ${#running[@]} -eq 0 ] || kill "${running[@]}" 2>/dev/null || true
+  if [ "$code" = 0 ]; then
+    wait
+    rm -rf "$work"
+  else
+    for name in "${!networks[@]}"; do
+      say "the last lines of network $name"
+      tail -n 60 "$work/$name.log"
+    done
+    say "FAILED; the logs are in $work"
+  fi
+  exit "$code"
+}
+trap finish EXIT
+
+as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi; }
+
+install_packages() {
+  as_root apt-get update -qq
+  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >"$work/apt.log" 2>&1 \
+    || { tail -n 20 "$work/apt.log"; return 1; }
+}
+
+install_tools() {
+  local missing=() tool
+  [ -n "$(jdks)" ] || missing+=(openjdk-17-jdk-headless)
+  python3 -c 'import venv, ensurepip' 2>/dev/null || missing+=(python3-venv)
+  for tool in mvn:maven git:git curl:curl; do command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}"); done
+  command -v chromedriver >/dev/null || missing+=(chromium chromium-driver)
+  [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"
+  # The same JDK on each machine, whatever its default is.
+  JAVA_HOME=$(jdks | head -n 1)
+  export JAVA_HOME PATH=$JAVA_HOME/bin:$PATH
+}
+
+# The folders of this machine's JDKs from 17 on, one for each version, the oldest first. GitHub's runners name theirs in JAVA_HOME_*.
+jdks() {
+  local home variable homes=("${JAVA_HOME:-}" /usr/lib/jvm/*)
+  for variable in "${!JAVA_HOME_@}"; do homes+=("${!variable}"); done
+  for home in "${homes[@]}"; do
+    [ ! -x "$home/bin/javac" ] || [ ! -f "$home/release" ] || echo "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release") $home"
+  done | sort -nu | awk '$1 >= 17' | cut -d ' ' -f 2-
+}
+
+# Puts a program of conda-forge on the PATH unless it is there. Fails where there is no micromamba.
+from_conda() { # PROGRAM PACKAGE
+  command -v "$1" >/dev/null && return
+  command -v micromamba >/dev/null && micromamba create -y -q -p "$work/$1" -c conda-forge "$2" >"$work/conda.log" 2>&1 || return
+  mkdir -p "$work/bin"
+  ln -s "$work/$1/bin/$1" "$work/bin"
+  export PATH=$work/bin:$PATH
+}
+
+# A copy of the sources as they are now, without anything that was built.
+copy_sources() { # FOLDER
+  mkdir "$1"
+  git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1"
+}
+
+quickstart() { # LOG
+  ./ziti-pekko quickstart --once --port-base 0 2>&1 | tee "$1" && grep -q 'SHA-256 equal' "$1"
+}
+
+start_network() { # NAME PORT-BASE
+  ZITI_PEKKO_LOG=TRACE ./ziti-pekko quickstart --home "$work/$1" --port-base "$2" -p ci-admin >"$work/$1.out" 2>"$work/$1.log" &
+  networks[$1]=$!
+  for _ in $(seq 1 240); do
+    grep -q '^ready in' "$work/$1.out" && return 0
+    kill -0 "${networks[$1]}" 2>/dev/null || break
+    sleep 1
+  done
+  cat "$work/$1.out"
+  say "network $1 did not start"
+  return 1
+}
+
+# Starts an independent peer in the background. Each has its own network, because the router's probe counts changes of the model.
+start_probe() { # probe|rprobe OPTION...
+  local name=$1 folder=$peers/probe from=$peers port=22280 login
+  shift
+  login=(--ctrl "https://localhost:$port" --admin admin --admin-password ci-admin)
+  if [ "$name" = rprobe ]; then
+    folder=$peers/router_probe from=$peers/router_probe port=23280
+    login=(--api "https://localhost:$port" --user admin --password ci-admin)
+  fi
+  start_network "$name" "$port"
+  [ -d "$folder" ] || { say "WITHOUT the independent peer: $folder is not there"; return 0; }
+  python3 -m venv "$work/$name.python"
+  "$work/$name.python/bin/pip" -q --disable-pip-version-check install -r "$folder/requirements.txt"
+  (cd "$from" && exec timeout 1500 "$work/$name.python/bin/python" -m "$name" all "$@" "${login[@]}") >"$work/$name.jsonl" 2>"$work/$name.err" &
+  probes[$name]=$!
+}
+
+# Waits for the peers. All their checks must hold, their input must have stopped no network, and no log of a network may have a secret.
+judge_probes() {
+  local name
+  for name in "${!probes[@]}"; do
+    # The judge tells why a probe has failed.
+    wait "${probes[$name]}" || true
+    python3 .ci/judge-probe.py "$name" "$work/$name.jsonl" .ci/left-out-checks.txt || { tail -n 20 "$work/$name.err"; return 1; }
+  done
+  for name in "${!networks[@]}"; do
+    kill "${networks[$name]}" || { say "network $name had exited"; return 1; }
+    wait "${networks[$name]}" || true
+    python3 .ci/find-secrets.py --store "$work/$name/controller" --keys "$work/$name" --secret ci-admin "$work/$name.log"
+  done
+  networks=()
+  probes=()
+}
