@@ -220,7 +220,19 @@ final class TestControllers implements AutoCloseable {
     ReplicatedModel add(String node, String at, boolean voter) {
         return add(
                 node,
-                address -> await(model(at).cluster().add(node, address, voter).toCompletableFuture()));
+                address -> await(added(model(at), node, address, voter)));
+    }
+
+    /** On a busy machine the leader may step down meanwhile. The refusal then says to try again. */
+    private static CompletableFuture<Void> added(ReplicatedModel at, String node, String address, boolean voter) {
+        return at.cluster().add(node, address, voter).toCompletableFuture().exceptionallyCompose(failure ->
+                Cause.of(failure) instanceof ModelException refusal && refusal.kind() == ModelException.Kind.NO_LEADER
+                        ? pause().thenCompose(waited -> added(at, node, address, voter))
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private static CompletableFuture<Void> pause() {
+        return new CompletableFuture<Void>().completeOnTimeout(null, 100, TimeUnit.MILLISECONDS);
     }
 
     /** @param adding adds the new controller, which waits at the given address */
@@ -342,9 +354,7 @@ final class TestControllers implements AutoCloseable {
             if (!String.valueOf(Cause.of(failure).getMessage()).contains(ModelException.UNTOUCHED)) {
                 return CompletableFuture.failedFuture(failure);
             }
-            return new CompletableFuture<Void>()
-                    .completeOnTimeout(null, 100, TimeUnit.MILLISECONDS)
-                    .thenCompose(waited -> commit(model, proposal));
+            return pause().thenCompose(waited -> commit(model, proposal));
         });
     }
 
