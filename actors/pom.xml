@@ -11,6 +11,9 @@
     <module>controller</module>
     <module>router</module>
   </modules>
+  <dependencies>
+    <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>${corretto.crypto.platform}</classifier><scope>test</scope></dependency>
+  </dependencies>
   <build>
     <plugins>
       <plugin>

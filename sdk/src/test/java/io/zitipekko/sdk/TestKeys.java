@@ -54,7 +54,8 @@ final class TestKeys {
 
     /** The TLS context for an HTTPS server. */
     SSLContext serverContext() throws Exception {
-        KeyStore store = KeyStore.getInstance("PKCS12");
+        // PKCS12 would derive a key in 10,000 rounds, for each test.
+        KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setKeyEntry("server", serverKeys.getPrivate(), new char[0], new Certificate[] {serverLeaf});
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

@@ -1,5 +1,6 @@
 package io.zitipekko.transport;
 
+import io.zitipekko.transport.provider.NativeCryptography;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -10,9 +11,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Many parts of the product look again after thirty seconds or a minute. Their tests must end earlier, so that this does
  * not hide a lost message.
  */
-public final class PatientTests implements BeforeAllCallback {
+public final class TestSettings implements BeforeAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) {
+        // As in nodes, where it is on the class path. It also saves most of the CPU time of tests with TLS.
+        NativeCryptography.install();
         Awaitility.setDefaultTimeout(Duration.ofSeconds(Long.getLong("ziti.test.patience", 25)));
         // Thousands of conditions hold after a few milliseconds. Those of whole networks cost more to check.
         Awaitility.setDefaultPollInterval(Duration.ofMillis(Long.getLong("ziti.test.poll", 100)));
