@@ -7,6 +7,7 @@ import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.RootPins;
+import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EnrollmentTest {
     private final Instant later = Instant.now().plusSeconds(600);
 
-    private final TestKeys keys = new TestKeys();
+    private final TestKeys keys = new TestKeys(TestKeys.LOCALHOST.with(SpiffeId.controller("test.domain", "ctrl1")));
     private FakeController controller;
 
     @BeforeEach
@@ -78,6 +79,19 @@ class EnrollmentTest {
 
         assertThat(file.trust().certificates()).containsExactly(keys.authority.certificate());
         assertThatThrownBy(() -> Enrollment.withOneTimeToken(old)).hasMessageContaining("has expired");
+    }
+
+    @Test
+    void aRouterWithTheHostNameOfTheControllerDoesNotGetTheToken() throws Exception {
+        TestKeys routerKeys = new TestKeys();
+        try (FakeController router = new FakeController(routerKeys)) {
+            String token = router.enrollmentToken(
+                    "ott", KeyPairs.p256().getPrivate(), later, RootPins.of(routerKeys.authority.chain()));
+
+            assertThatThrownBy(() -> Enrollment.withOneTimeToken(token)).hasMessageContaining("is not signed by");
+
+            assertThat(router.requests).isNotEmpty().noneMatch(request -> request.contains("enroll"));
+        }
     }
 
     @Test

@@ -20,20 +20,25 @@ import javax.net.ssl.SSLContext;
 
 /** An authority with a server certificate for localhost and a client certificate. */
 final class TestKeys {
+    static final AlternativeNames LOCALHOST = AlternativeNames.hosts(List.of("localhost"), List.of("127.0.0.1"));
+
     private static final Duration DAY = Duration.ofDays(1);
 
     final CertificateAuthority authority = CertificateAuthority.selfSignedRoot(
             CertificateSubject.commonName("root"), KeyPairs.p256(), "test.domain", DAY);
     final KeyPair serverKeys = KeyPairs.p256();
-    final X509Certificate serverLeaf = authority.issueServer(
-            CertificateSubject.of(
-                    "server",
-                    serverKeys.getPublic(),
-                    AlternativeNames.hosts(List.of("localhost"), List.of("127.0.0.1"))),
-            DAY);
+    final X509Certificate serverLeaf;
     final KeyPair clientKeys = KeyPairs.p256();
     final X509Certificate clientLeaf = authority.issueClient(
             CertificateSubject.of("client-id", clientKeys.getPublic(), AlternativeNames.NONE), DAY);
+
+    TestKeys() {
+        this(LOCALHOST);
+    }
+
+    TestKeys(AlternativeNames server) {
+        serverLeaf = authority.issueServer(CertificateSubject.of("server", serverKeys.getPublic(), server), DAY);
+    }
 
     Identity server() {
         return Identity.of(

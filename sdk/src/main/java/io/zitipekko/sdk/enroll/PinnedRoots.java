@@ -32,10 +32,10 @@ public final class PinnedRoots {
     private PinnedRoots() {}
 
     /**
-     * A context that trusts only servers under the token's roots. Blocks.
+     * A context that trusts only controllers under the token's roots. Blocks.
      *
      * @param controller {@code https://host:port}
-     * @return empty if the token names no roots, or the server has no certificate under them. The caller then has to verify
+     * @return empty if the token names no roots, or the server has no controller's certificate under them. The caller then has to verify
      *     the token's signature with the server's certificate
      * @throws IOException if the server cannot be reached
      */
@@ -57,7 +57,8 @@ public final class PinnedRoots {
         if (roots.isEmpty()) {
             return Optional.empty();
         }
-        SSLContext tls = SslContexts.anonymousClient(TrustAnchors.of(roots));
+        // A router can get a certificate for any host name under these roots, but no SPIFFE id of a controller.
+        SSLContext tls = SslContexts.anonymousClientOfControllers(TrustAnchors.of(roots));
         try {
             new HttpsCalls(tls, TIMEOUT, 0, proxy).handshakeAndWait(uri);
             return Optional.of(tls);

@@ -3,6 +3,7 @@ package io.zitipekko.transport.tls;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
+import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import java.security.cert.CertificateException;
@@ -22,8 +23,14 @@ final class ServerVerification extends PeerTrust {
 
     private final TrustAnchors anchors;
     private final Clock clock;
+    private final boolean controllersOnly;
 
     ServerVerification(TrustAnchors anchors, Clock clock) {
+        this(anchors, clock, false);
+    }
+
+    ServerVerification(TrustAnchors anchors, Clock clock, boolean controllersOnly) {
+        this.controllersOnly = controllersOnly;
         this.anchors = anchors;
         this.clock = clock;
     }
@@ -34,9 +41,16 @@ final class ServerVerification extends PeerTrust {
             throw new CertificateException("the dialed host is not known, so the server's name cannot be checked");
         }
         try {
-            X509Certificate leaf = LeafVerifier.verify(
-                            new PresentedCertificates(List.of(chain)), anchors, clock.instant())
-                    .leaf();
+            PeerIdentity server =
+                    LeafVerifier.verify(new PresentedCertificates(List.of(chain)), anchors, clock.instant());
+            X509Certificate leaf = server.leaf();
+            if (controllersOnly
+                    && server.spiffeId()
+                            .flatMap(id -> id.controllerIn(id.trustDomain()))
+                            .isEmpty()) {
+                throw new CertificateException(
+                        "server certificate '" + leaf.getSubjectX500Principal() + "' has no SPIFFE id of a controller");
+            }
             if (!mayServe(leaf)) {
                 throw new CertificateException("server certificate '" + leaf.getSubjectX500Principal()
                         + "' has an extended key usage without server authentication");

@@ -43,6 +43,11 @@ public final class SslContexts {
         return create(null, trust(anchors, clock));
     }
 
+    /** Presents no certificate. Trusts only servers under these anchors that have the SPIFFE id of a controller. */
+    public static SSLContext anonymousClientOfControllers(TrustAnchors anchors) {
+        return create(null, new ServerVerification(anchors, Clock.systemUTC(), true));
+    }
+
     private static TrustManager trust(TrustAnchors anchors, Clock clock) {
         return anchors.isEmpty() ? systemTrust() : new ServerVerification(anchors, clock);
     }
