@@ -10,6 +10,7 @@
     <module>fleet</module>
     <module>controller</module>
     <module>router</module>
+    <module>cluster-tests</module>
   </modules>
   <dependencies>
     <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>${corretto.crypto.platform}</classifier><scope>test</scope></dependency>

@@ -10,7 +10,7 @@ make_maven() {
   address=$(project_address "$root")
   rm -rf "$repository"
   say "building the libraries for applications …"
-  (cd "$root" && JAVA_HOME=$java_home "$(maven)" -B -ntp -Dfast -Dmaven.test.skip=true -Ppublished ${address:+"-Drepository.url=$address"} \
+  (cd "$root" && JAVA_HOME=$java_home "$(maven)" -B -ntp -Dmaven.test.skip=true -Ppublished ${address:+"-Drepository.url=$address"} \
     ${commit:+"-Drepository.commit=${commit%-dirty}"} ${key:+"-Dgpg.keyname=$key"} \
     -pl bom,sdk,spring-boot-starter -am deploy "-DaltDeploymentRepository=folder::file://$repository") >"$log" 2>&1 \
     || { grep -E '^\[ERROR\]' "$log" | head -n 25 >&2; die "the libraries cannot be built"; }
