@@ -14,8 +14,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class TestSettings implements BeforeAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) {
-        // As in nodes. It also saves most of the CPU time of tests with TLS. The SDK's tests lack it, as applications do.
-        if (ClassLoader.getSystemResource("com/amazon/corretto/crypto/provider/AmazonCorrettoCryptoProvider.class") != null) {
+        // As in nodes. It also saves most of the CPU time of tests with TLS. The SDK's tests lack it, as applications
+        // do.
+        if (ClassLoader.getSystemResource("com/amazon/corretto/crypto/provider/AmazonCorrettoCryptoProvider.class")
+                != null) {
             NativeCryptography.install();
         }
         Awaitility.setDefaultTimeout(Duration.ofSeconds(Long.getLong("ziti.test.patience", 25)));

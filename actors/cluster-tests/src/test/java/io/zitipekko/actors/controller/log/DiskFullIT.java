@@ -31,7 +31,8 @@ class DiskFullIT {
         Process writer = new ProcessBuilder(
                         "bash",
                         "-c",
-                        "ulimit -f 2048; exec \"$0\" -Xmx256m -XX:TieredStopAtLevel=1 -Dpekko.fail-mixed-versions=off -cp \"$1\" " + DiskFullIT.class.getName() + " \"$2\"",
+                        "ulimit -f 2048; exec \"$0\" -Xmx256m -XX:TieredStopAtLevel=1 -Dpekko.fail-mixed-versions=off -cp \"$1\" "
+                                + DiskFullIT.class.getName() + " \"$2\"",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         System.getProperty("java.class.path"),
                         folder.resolve("n1").toString())

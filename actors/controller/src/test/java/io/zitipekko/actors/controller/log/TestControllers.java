@@ -218,15 +218,16 @@ final class TestControllers implements AutoCloseable {
 
     /** Starts a controller with an empty folder, and adds it to the log of {@code at}. */
     ReplicatedModel add(String node, String at, boolean voter) {
-        return add(
-                node,
-                address -> await(added(model(at), node, address, voter)));
+        return add(node, address -> await(added(model(at), node, address, voter)));
     }
 
     /** On a busy machine the leader may step down meanwhile. The refusal then says to try again. */
     private static CompletableFuture<Void> added(ReplicatedModel at, String node, String address, boolean voter) {
-        return at.cluster().add(node, address, voter).toCompletableFuture().exceptionallyCompose(failure ->
-                Cause.of(failure) instanceof ModelException refusal && refusal.kind() == ModelException.Kind.NO_LEADER
+        return at.cluster()
+                .add(node, address, voter)
+                .toCompletableFuture()
+                .exceptionallyCompose(failure -> Cause.of(failure) instanceof ModelException refusal
+                                && refusal.kind() == ModelException.Kind.NO_LEADER
                         ? pause().thenCompose(waited -> added(at, node, address, voter))
                         : CompletableFuture.failedFuture(failure));
     }

@@ -77,7 +77,9 @@ class ManySessionsTest {
                 .findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, "client")
                 .isEmpty());
         // Subscribers hear of a commit after the view has it.
-        Awaitility.await().untilAsserted(() -> assertThat(batches.stream().mapToLong(Long::longValue).sum()).isEqualTo(SESSIONS));
+        Awaitility.await().untilAsserted(() -> assertThat(
+                        batches.stream().mapToLong(Long::longValue).sum())
+                .isEqualTo(SESSIONS));
         assertThat(batches).allMatch(ends -> ends <= MOST_AT_ONCE);
         assertThat(world.sessions.apiSessions().resolve(other.session().token()))
                 .isPresent();
