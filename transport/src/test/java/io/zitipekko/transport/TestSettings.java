@@ -5,6 +5,7 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gives conditions longer than Awaitility's ten seconds, which a busy machine may need. JUnit finds this class by itself.
@@ -12,6 +13,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * not hide a lost message.
  */
 public final class TestSettings implements BeforeAllCallback {
+    static {
+        // A class that asks for a logger while another one starts SLF4J gets a substitute, which takes no appender.
+        LoggerFactory.getILoggerFactory();
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
         // As in nodes. It also saves most of the CPU time of tests with TLS. The SDK's tests lack it, as applications

@@ -5,7 +5,7 @@ import io.zitipekko.bench.BenchException;
 import io.zitipekko.bench.Setting;
 import io.zitipekko.bench.process.RunningProcess;
 import io.zitipekko.bench.report.Figure;
-import io.zitipekko.local.FreePorts;
+import io.zitipekko.transport.address.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
 

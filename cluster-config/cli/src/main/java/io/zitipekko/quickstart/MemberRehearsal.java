@@ -1,7 +1,6 @@
 package io.zitipekko.quickstart;
 
 import io.zitipekko.config.ControllerFileReader;
-import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.node.cluster.AgentFolder;
@@ -9,6 +8,7 @@ import io.zitipekko.node.cluster.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.node.controller.ControllerNode;
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
 import java.nio.file.Path;
 import java.time.Clock;

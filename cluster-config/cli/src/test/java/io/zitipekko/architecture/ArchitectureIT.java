@@ -7,7 +7,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -22,7 +21,7 @@ import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 
 /** The arrows of docs/architecture.md and rules that a compiler cannot check. */
-@AnalyzeClasses(packages = "io.zitipekko", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.zitipekko", importOptions = ProductOnly.class)
 final class ArchitectureIT {
     private static final String TRANSPORT = "io.zitipekko.transport..";
     private static final String ACTORS = "io.zitipekko.actors..";
@@ -73,14 +72,9 @@ final class ArchitectureIT {
             .dependOnClassesThat()
             .resideInAnyPackage(ACTORS, API, NODE[0], NODE[1], NODE[2], NODE[3]);
 
-    /**
-     * The JDK's HTTP client tries only one address of a name, and its time-out covers only the headers. The collector of
-     * traces belongs to a module without the other client, and limits the whole call itself.
-     */
+    /** The JDK's HTTP client tries only one address of a name, and its time-out covers only the headers. */
     @ArchTest
     static final ArchRule httpsCallsAreMadeByOneClient = noClasses()
-            .that()
-            .doNotHaveSimpleName("Collector")
             .should()
             .callMethod(HttpClient.class, "newHttpClient")
             .orShould()

@@ -6,7 +6,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -34,7 +33,7 @@ import okhttp3.OkHttpClient;
  * gets to from the {@link #BEGINNINGS} by the signatures of public methods, and the exceptions. All others have the mark
  * {@link Internal}.
  */
-@AnalyzeClasses(packages = "io.zitipekko.sdk", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.zitipekko.sdk", importOptions = ProductOnly.class)
 final class SdkSurfaceIT {
     private static final List<Class<?>> BEGINNINGS = List.of(
             ZitiContext.class,

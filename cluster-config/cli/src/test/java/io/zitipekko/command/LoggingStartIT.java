@@ -21,6 +21,8 @@ final class LoggingStartIT {
         Path errors = folder.resolve("errors");
         Process process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
+                        // As the launcher does. Newer JDKs would warn.
+                        "--enable-native-access=ALL-UNNAMED",
                         "-cp",
                         System.getProperty("java.class.path"),
                         ManyThreads.class.getName())

@@ -2,7 +2,7 @@ package io.zitipekko.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.local.FreePorts;
+import io.zitipekko.transport.address.FreePorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

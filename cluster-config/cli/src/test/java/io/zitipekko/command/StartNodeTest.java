@@ -300,7 +300,9 @@ class StartNodeTest {
 
         start("controller", with);
         start("controller", with);
-        assertThat(controllerFile()).containsOnlyOnce("binding: metrics").contains("0.0.0.0:9090");
+        assertThat(controllerFile().replaceAll("#.*", ""))
+                .containsOnlyOnce("binding: metrics")
+                .contains("0.0.0.0:9090");
 
         start("controller", without);
         assertThat(controllerFile()).isEqualTo(before);

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.local.FreePorts;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

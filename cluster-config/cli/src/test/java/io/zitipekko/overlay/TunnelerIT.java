@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.actors.controller.fabric.RouterStatus;
 import io.zitipekko.actors.model.id.RouterId;
-import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.provider.NativeCryptography;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.zitipekko.overlay;
 
 import com.typesafe.config.ConfigFactory;
-import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
@@ -11,6 +10,7 @@ import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.ServiceBinding;
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Cause;
 import java.time.Duration;

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each event that ends a right, with its effects: the matrix of the session rule. All rows share one network. Each row
  * has its own client, host and service. Each one must leave another identity's circuit open.
  */
+@Execution(ExecutionMode.CONCURRENT)
 final class LostRightMatrixIT {
     private static MiniOverlay overlay;
     private static RuleScene bystanders;
@@ -82,10 +85,13 @@ final class LostRightMatrixIT {
 
     @AfterEach
     void whatStillHasItsRightIsUntouched() {
-        bystanders.client.assertEchoes(CIRCUIT, "still here");
-        bystanders.assertStillHosted();
-        bystandersOfAnotherAuthority.client.assertEchoes(CIRCUIT, "still here as well");
-        bystandersOfAnotherAuthority.assertStillHosted();
+        // Tests run side by side, and an echo must reach the one that asked.
+        synchronized (LostRightMatrixIT.class) {
+            bystanders.client.assertEchoes(CIRCUIT, "still here");
+            bystanders.assertStillHosted();
+            bystandersOfAnotherAuthority.client.assertEchoes(CIRCUIT, "still here as well");
+            bystandersOfAnotherAuthority.assertStillHosted();
+        }
     }
 
     /** An event of an authority, and whether the client or the host has its certificate. */

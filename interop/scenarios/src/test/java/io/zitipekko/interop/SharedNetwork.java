@@ -2,11 +2,11 @@ package io.zitipekko.interop;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.overlay.TemporaryFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

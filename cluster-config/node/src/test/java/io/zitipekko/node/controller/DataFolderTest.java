@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.config.ControllerFile;
 import io.zitipekko.config.ControllerFileReader;
-import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.NetworkHome;
+import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

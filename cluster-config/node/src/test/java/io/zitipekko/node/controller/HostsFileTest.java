@@ -186,16 +186,16 @@ class HostsFileTest {
         logger.addAppender(lines);
         logger.setLevel(Level.INFO);
         KnownHosts hosts = started();
-        Path obstacle = data.resolve("disk");
-        Files.createFile(obstacle);
-        HostsFile file = HostsFile.open(obstacle.resolve("data"), hosts);
+        HostsFile file = HostsFile.open(data, hosts);
+        // No file can replace a folder that has something in it.
+        Path obstacle = Files.createDirectories(data.resolve("hosts.json/obstacle"));
         try {
             for (int i = 0; i < 5; i++) {
                 hosts.restore(List.of(host("web")));
                 file.write();
             }
             Files.delete(obstacle);
-            Files.createDirectories(obstacle.resolve("data"));
+            Files.delete(obstacle.getParent());
             file.write();
         } finally {
             file.close();

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.config.ControllerFileReader;
-import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.node.cluster.AgentFolder;
 import io.zitipekko.node.cluster.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
+import io.zitipekko.transport.address.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,9 +3,9 @@ package io.zitipekko.node.router;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.model.id.RouterId;
-import io.zitipekko.local.FreePorts;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
+import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
-import io.zitipekko.local.FreePorts;
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;

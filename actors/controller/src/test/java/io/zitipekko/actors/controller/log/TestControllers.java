@@ -13,14 +13,11 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Model.Commit;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.text.Cause;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +27,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -114,7 +110,7 @@ final class TestControllers implements AutoCloseable {
     private ActorSystem<Void> newMemberSystem(String node, int port) {
         Config config = config(tls ? "tls-tcp" : "tcp", port);
         if (network != null) {
-            int own = freePort();
+            int own = FreePorts.neighbors(1);
             int door = network.door(node, own);
             config = ConfigFactory.parseString("pekko.remote.artery { canonical.port = " + door
                             + ", bind { hostname = 127.0.0.1, port = " + own
@@ -129,23 +125,6 @@ final class TestControllers implements AutoCloseable {
                 BootstrapSetup.create(config),
                 ArteryTls.setup(() -> identity, MemberIdentities.TRUST_DOMAIN, former(node)));
         return ActorSystem.create(Behaviors.empty(), "ziti", setup);
-    }
-
-    /**
-     * Below the ports that the system gives to outgoing connections: otherwise one of them could take the port while its
-     * controller is stopped.
-     */
-    private static int freePort() {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(12_000, 32_000);
-            try (ServerSocket socket = new ServerSocket(port)) {
-                return socket.getLocalPort();
-            } catch (BindException taken) {
-                // Try another one.
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 
     /** The controllers that a member refuses. */
@@ -163,7 +142,7 @@ final class TestControllers implements AutoCloseable {
     }
 
     ReplicatedModel startAlone(String node, ModelLogSettings settings) {
-        ActorSystem<Void> system = newMember(node, 0);
+        ActorSystem<Void> system = newMember(node, FreePorts.neighbors(1));
         try {
             return started(node, system, settings.withTiming(timing).withSnapshots(snapshots));
         } catch (RuntimeException e) {
@@ -184,7 +163,7 @@ final class TestControllers implements AutoCloseable {
         Map<String, ActorSystem<Void>> systems = new LinkedHashMap<>();
         List<Member> members = new ArrayList<>();
         for (String node : nodes) {
-            ActorSystem<Void> system = newMember(node, 0);
+            ActorSystem<Void> system = newMember(node, FreePorts.neighbors(1));
             systems.put(node, system);
             members.add(new Member(node, address(system)));
         }
@@ -238,7 +217,7 @@ final class TestControllers implements AutoCloseable {
 
     /** @param adding adds the new controller, which waits at the given address */
     ReplicatedModel add(String node, Consumer<String> adding) {
-        ActorSystem<Void> system = newMember(node, 0);
+        ActorSystem<Void> system = newMember(node, FreePorts.neighbors(1));
         String address = address(system);
         CompletableFuture<ReplicatedModel> joining = ReplicatedModel.start(
                         system,
@@ -286,7 +265,7 @@ final class TestControllers implements AutoCloseable {
     void restartElsewhere(String... nodes) {
         Map<String, ActorSystem<Void>> systems = new LinkedHashMap<>();
         for (String node : nodes) {
-            systems.put(node, newMember(node, freePort()));
+            systems.put(node, newMember(node, FreePorts.neighbors(1)));
         }
         Map<String, CompletableFuture<ReplicatedModel>> starting = new LinkedHashMap<>();
         systems.forEach((node, system) -> starting.put(

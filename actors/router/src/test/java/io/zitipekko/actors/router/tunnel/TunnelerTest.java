@@ -12,6 +12,7 @@ import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.dial.RouteHandler;
 import io.zitipekko.actors.router.forwarder.Faults;
 import io.zitipekko.actors.router.forwarder.Forwarder;
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -157,9 +158,7 @@ final class TunnelerTest {
     @BeforeEach
     void start() throws IOException {
         server = new ServerSocket(0, 50, LOOPBACK);
-        try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
-            port = free.getLocalPort();
-        }
+        port = FreePorts.neighbors(1);
         CircuitEnds ends = new CircuitEnds(forwarder, CircuitTimer.on(timer), CircuitMemory.unbounded());
         TunnelParts parts = new TunnelParts(
                 ModelOfServices.ROUTER,
@@ -406,10 +405,7 @@ final class TunnelerTest {
 
     @Test
     void aServiceCanNameItsPortItself() throws Exception {
-        int own;
-        try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
-            own = free.getLocalPort();
-        }
+        int own = FreePorts.neighbors(1);
         host("web", "tcp", server.getLocalPort(), true);
         connect().close();
 
@@ -424,19 +420,13 @@ final class TunnelerTest {
         services.proxyConfig(service, "{\"port\":" + at + ",\"protocols\":[\"tcp\"],\"binding\":\"" + binding + "\"}");
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, LOOPBACK)) {
-            return free.getLocalPort();
-        }
-    }
-
     @Test
     void aPortCanBelongToANetworkInterfaceAndAnUnknownOneHarmsNoOtherPort() throws Exception {
         host("lost", "tcp", server.getLocalPort(), true);
-        offer("lost", freePort(), "nosuch0");
+        offer("lost", FreePorts.neighbors(1), "nosuch0");
         host("web", "tcp", server.getLocalPort(), true);
         connect().close();
-        int own = freePort();
+        int own = FreePorts.neighbors(1);
 
         offer("web", own, NetworkInterface.getByInetAddress(LOOPBACK).getName());
 
@@ -447,7 +437,7 @@ final class TunnelerTest {
     @Test
     void aPortMovesToAnotherAddressAtOnce() throws Exception {
         host("web", "tcp", server.getLocalPort(), true);
-        port = freePort();
+        port = FreePorts.neighbors(1);
         offer("web", port, "127.0.0.1");
         connect().close();
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.actors.router.tunnel.proxy.ServiceDials.Client;
+import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -131,15 +130,9 @@ final class DatagramPortTest {
         }
     }
 
-    /** A free address below the ports that the system gives to others, so that nobody takes it while it is closed. */
-    private static InetSocketAddress ownAddress() throws IOException {
-        for (int port = 20_000 + ThreadLocalRandom.current().nextInt(10_000); ; port++) {
-            try (DatagramSocket free = new DatagramSocket(port, LOOPBACK)) {
-                return new InetSocketAddress(LOOPBACK, free.getLocalPort());
-            } catch (BindException taken) {
-                // The next one is tried.
-            }
-        }
+    /** An address that nobody takes while it is closed. */
+    private static InetSocketAddress ownAddress() {
+        return new InetSocketAddress(LOOPBACK, FreePorts.neighbors(1));
     }
 
     /** A port with room for two senders. It sends each datagram back. */

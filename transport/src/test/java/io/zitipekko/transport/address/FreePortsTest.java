@@ -1,4 +1,4 @@
-package io.zitipekko.local;
+package io.zitipekko.transport.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,11 @@ final class FreePortsTest {
         for (int port = base; port < base + 5; port++) {
             new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
         }
+    }
+
+    @Test
+    void noPortIsHandedOutTwiceAlthoughNobodyListensYet() {
+        assertThat(IntStream.range(0, 1000).map(any -> FreePorts.neighbors(1))).doesNotHaveDuplicates();
     }
 
     @Test
