@@ -26,7 +26,9 @@ class LauncherTest {
             Files.createDirectories(copy.getParent());
             Files.copy(TREE.resolve(file), copy);
         }
-        Files.createFile(folder.resolve("tree/pom.xml"));
+        for (String parent : List.of("tree", "tree/actors", "tree/cluster-config")) {
+            Files.createFile(Files.createDirectories(folder.resolve(parent)).resolve("pom.xml"));
+        }
         for (String module : List.of(
                 "transport",
                 "actors/model",

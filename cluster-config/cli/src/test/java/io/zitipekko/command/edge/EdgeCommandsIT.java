@@ -32,11 +32,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The commands that decide who gets in, as a person types them, at a controller of ours. */
-@Isolated("reads what commands print")
-class EdgeCommandsTest {
+class EdgeCommandsIT {
     private static final String PASSWORD = AdministeredNetwork.PASSWORD;
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 

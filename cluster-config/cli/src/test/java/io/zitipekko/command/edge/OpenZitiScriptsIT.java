@@ -14,11 +14,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Lines of scripts that were written for OpenZiti's command line. */
-@Isolated("reads what commands print")
-class OpenZitiScriptsTest {
+class OpenZitiScriptsIT {
     @TempDir
     static Path folder;
 
