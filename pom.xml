@@ -345,8 +345,9 @@
             </configuration>
           </execution>
           <execution>
+            <!-- .ci/run calls it while it waits for the probes: mvn test-compile compiler:testCompile@checked-tests -->
             <id>checked-tests</id>
-            <phase>pre-integration-test</phase>
+            <phase>none</phase>
             <goals><goal>testCompile</goal></goals>
             <configuration>
               <compileSourceRoots><root>${project.basedir}/src/test/java</root></compileSourceRoots>

@@ -5,7 +5,10 @@
   <artifactId>ziti-pekko-fuzz</artifactId>
   <name>ziti-pekko fuzz: every decoder against hostile bytes</name>
   <packaging>jar</packaging>
-  <properties><module.name>io.zitipekko.fuzz</module.name><fuzz.phase>integration-test</fuzz.phase></properties>
+  <properties><module.name>io.zitipekko.fuzz</module.name><fuzz.phase>integration-test</fuzz.phase>
+    <!-- To replay the seeds, Jazzer need not rewrite a thousand classes. -->
+    <fuzz.hooks>false</fuzz.hooks>
+  </properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -22,7 +25,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <!-- Jazzer names every class that it instruments, and fuzzes one target at a time. -->
-        <configuration><redirectTestOutputToFile>true</redirectTestOutputToFile><properties combine.self="override"><configurationParameters>junit.jupiter.execution.parallel.enabled=false</configurationParameters></properties></configuration>
+        <configuration><redirectTestOutputToFile>true</redirectTestOutputToFile><systemPropertyVariables><jazzer.hooks>${fuzz.hooks}</jazzer.hooks></systemPropertyVariables>
+          <properties combine.self="override"><configurationParameters>junit.jupiter.execution.parallel.enabled=false</configurationParameters></properties></configuration>
         <!-- 'mvn test' is the quick loop: the seeds run in 'mvn verify'. -->
         <executions><execution><id>default-test</id><phase>${fuzz.phase}</phase></execution></executions>
       </plugin>
@@ -31,7 +35,7 @@
   <profiles>
     <profile>
       <id>fuzz</id>
-      <properties><fuzz.duration>2m</fuzz.duration><fuzz.phase>test</fuzz.phase></properties>
+      <properties><fuzz.duration>2m</fuzz.duration><fuzz.phase>test</fuzz.phase><fuzz.hooks>true</fuzz.hooks></properties>
       <build>
         <plugins>
           <plugin>

@@ -4,6 +4,8 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-interop</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-interop-scenarios</artifactId>
   <name>ziti-pekko interop: scenarios with other people's software</name>
+  <!-- The classes share one network. Each further JVM would start its own. -->
+  <properties><test.jvms>1</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId></dependency>
     <dependency>

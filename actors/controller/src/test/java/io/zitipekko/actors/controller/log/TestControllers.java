@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.log.ModelLogSettings.SnapshotPolicy;
 import io.zitipekko.actors.controller.log.ModelLogSettings.Timing;
 import io.zitipekko.actors.controller.log.artery.ArteryTls;
 import io.zitipekko.actors.controller.log.member.RemovalQuestion;
+import io.zitipekko.actors.fleet.FleetSystem;
 import io.zitipekko.actors.fleet.MemberIdentities;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Model.Commit;
@@ -29,12 +30,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.BootstrapSetup;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
@@ -319,13 +319,13 @@ final class TestControllers implements AutoCloseable {
     }
 
     /**
-     * Waits for the phases of the shutdown, which have time limits, but not for the end of the system. If Artery is
-     * renewing a TLS connection, it would wait for the other side to close it.
+     * Does not wait for the end of the system without a limit. If Artery is renewing a TLS connection, it would wait for the
+     * other side to close it, and keep the port that a restart needs.
      */
     private static void stop(ActorSystem<Void> system) {
-        await(CoordinatedShutdown.get(Adapter.toClassic(system))
-                .runAll(CoordinatedShutdown.actorSystemTerminateReason())
-                .toCompletableFuture());
+        CompletableFuture<Done> ended = FleetSystem.whenEnded(system).toCompletableFuture();
+        await(FleetSystem.end(system).toCompletableFuture());
+        await(ended);
     }
 
     /** Proposes a change until it finds a leader. Without one, a controller refuses at once and has changed nothing. */
