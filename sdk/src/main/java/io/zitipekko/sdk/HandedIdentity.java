@@ -34,7 +34,7 @@ final class HandedIdentity implements RenewedCertificates {
                 identity.configTypes(),
                 "pem:" + fresh.chainPem(),
                 fresh.keyPem().map(key -> "pem:" + key).orElse(identity.key()),
-                RenewedAuthorities.added(identity.ca(), fresh.ca()));
+                RenewedCas.added(identity.ca(), fresh.ca()));
     }
 
     @Override

@@ -138,7 +138,7 @@ final class StoredIdentity implements RenewedCertificates {
             }
         }
         String known = value(root, "ca");
-        String ca = RenewedAuthorities.added(known, renewed.ca());
+        String ca = RenewedCas.added(known, renewed.ca());
         if (ca != null && !ca.equals(known)) {
             id(root).put(IdentityJson.spelling(id(root), "ca"), ca);
         }
@@ -157,7 +157,7 @@ final class StoredIdentity implements RenewedCertificates {
         } else {
             id(root).put(
                             IdentityJson.spelling(id(root), field),
-                            RenewedAuthorities.inForm(String.valueOf(before), pem));
+                            RenewedCas.inForm(String.valueOf(before), pem));
         }
     }
 

@@ -9,7 +9,7 @@ import io.zitipekko.sdk.auth.IdentityRenewal;
 import io.zitipekko.sdk.auth.RenewedCertificates;
 import io.zitipekko.sdk.auth.ServiceCatalog;
 import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.auth.SessionKeeper;
+import io.zitipekko.sdk.auth.SessionRefresher;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.Dialer;
 import io.zitipekko.sdk.dial.OutgoingConnection;
@@ -67,7 +67,7 @@ public final class ZitiContext {
     private final ActorSystem system;
     private final ZitiOptions options;
     private final EdgeChannels channels;
-    private final SessionKeeper keeper;
+    private final SessionRefresher keeper;
     private final ServiceCatalog catalog;
     private final PostureReporter posture;
     private final Dialer dialer;
@@ -94,7 +94,7 @@ public final class ZitiContext {
                 options.httpTimeout(),
                 new SecondTokens(options.login().tokens(), options.clock()));
         TimedCodes codes = new TimedCodes(options.login().codes(), options.clock());
-        this.keeper = new SessionKeeper(
+        this.keeper = new SessionRefresher(
                 system,
                 client,
                 credentials,
@@ -108,7 +108,7 @@ public final class ZitiContext {
     }
 
     /** Passes new sessions and tokens to the other parts of this context. */
-    private final class Session implements SessionKeeper.Listener {
+    private final class Session implements SessionRefresher.Listener {
         @Override
         public void onNewSession(ApiSession session) {
             catalog.forgetAll();

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.sdk.auth.ControllerClient;
 import io.zitipekko.sdk.auth.Credentials;
-import io.zitipekko.sdk.auth.SessionKeeper;
+import io.zitipekko.sdk.auth.SessionRefresher;
 import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.identity.TrustAnchors;
@@ -86,7 +86,7 @@ class MissingFactorIT {
                 List.of(controller.uri()),
                 SslContexts.anonymousClient(TrustAnchors.of(keys.authority.chain())),
                 Duration.ofSeconds(10));
-        SessionKeeper keeper = new SessionKeeper(
+        SessionRefresher keeper = new SessionRefresher(
                 kit.system().classicSystem(),
                 client,
                 new Credentials.ExternalToken(() -> token),

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.ControllerClient;
 import io.zitipekko.sdk.auth.Credentials;
-import io.zitipekko.sdk.auth.SessionKeeper;
+import io.zitipekko.sdk.auth.SessionRefresher;
 import io.zitipekko.sdk.dial.OutgoingConnection;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.login.LoginException;
@@ -352,7 +352,7 @@ class OidcLoginIT {
         controller.provider.lifetimeSeconds = 2;
         ConcurrentLinkedQueue<ApiSession> renewed = new ConcurrentLinkedQueue<>();
         AtomicBoolean used = new AtomicBoolean(true);
-        SessionKeeper keeper = keeper(renewed, used);
+        SessionRefresher keeper = keeper(renewed, used);
         ApiSession first = get(keeper.session());
 
         keeper.use(new Credentials.Certificate(identity()));
@@ -368,7 +368,7 @@ class OidcLoginIT {
     @Test
     void theSessionOfAnOldCertificateIsRenewedWithGrowingPausesWhileNoControllerServes() throws Exception {
         controller.provider.lifetimeSeconds = 2;
-        SessionKeeper keeper = keeper(new ConcurrentLinkedQueue<>(), new AtomicBoolean(true));
+        SessionRefresher keeper = keeper(new ConcurrentLinkedQueue<>(), new AtomicBoolean(true));
         get(keeper.session());
         controller.provider.lifetimeSeconds = 1800;
         controller.provider.isOverloaded = true;
@@ -388,16 +388,16 @@ class OidcLoginIT {
         return Identity.load(keys.clientFile(controller.uri()).identityConfig().orElseThrow());
     }
 
-    private SessionKeeper keeper(ConcurrentLinkedQueue<ApiSession> renewed, AtomicBoolean used) {
+    private SessionRefresher keeper(ConcurrentLinkedQueue<ApiSession> renewed, AtomicBoolean used) {
         Identity identity = identity();
-        return new SessionKeeper(
+        return new SessionRefresher(
                 kit.system().classicSystem(),
                 new ControllerClient(List.of(controller.uri()), SslContexts.client(identity), Duration.ofSeconds(10)),
                 new Credentials.Certificate(identity),
                 List.of(),
                 identity.anchors(),
                 FAST,
-                new SessionKeeper.Listener() {
+                new SessionRefresher.Listener() {
                     @Override
                     public void onNewSession(ApiSession session) {}
 

@@ -1,7 +1,7 @@
 package io.zitipekko.api.client;
 
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.model.ModelView;
@@ -22,7 +22,7 @@ import java.util.List;
  * @param authority the certificate authority of the network; {@code /.well-known/est/cacerts} returns its certificates
  */
 public record ClientContext(
-        ApiContext api, SessionServices sessions, FabricDirectory fabric, NetworkAuthority authority) {
+        ApiContext api, SessionServices sessions, FabricDirectory fabric, NetworkCa authority) {
     ModelView view() {
         return api.model().view();
     }

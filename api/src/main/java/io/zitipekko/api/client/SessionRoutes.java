@@ -80,7 +80,7 @@ final class SessionRoutes {
                 .events()
                 .publish(new AccessRefused(
                         request.now(),
-                        AccessRefused.Door.SERVICE,
+                        AccessRefused.RequestKind.SERVICE,
                         "identity " + request.requireCaller().identityId(),
                         request.peer().remoteAddress(),
                         type + " service " + (service.length() > EntityId.MAX_LENGTH ? "(too long)" : service),

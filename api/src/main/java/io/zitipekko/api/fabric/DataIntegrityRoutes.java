@@ -8,7 +8,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.type.EntityTypes;
-import io.zitipekko.actors.model.view.Leftovers;
+import io.zitipekko.actors.model.view.Orphans;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.Json;
@@ -87,7 +87,7 @@ public final class DataIntegrityRoutes {
                     if (findings.size() < MOST_FINDINGS
                             && view.get(target, target.idOf().apply(id)).isEmpty()
                             // The remains of a deleted entity are removed little by little.
-                            && Leftovers.stands(view, type, entity)) {
+                            && Orphans.stands(view, type, entity)) {
                         findings.add(type + " '" + entity.id() + "': "
                                 + reference.key().name() + " names " + target + " '" + id + "', which does not exist");
                     }

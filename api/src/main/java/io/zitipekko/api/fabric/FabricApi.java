@@ -30,7 +30,7 @@ public final class FabricApi {
         new FabricServiceResource(context).addTo(routes);
         FabricRouterResource routers = new FabricRouterResource(context);
         routers.addTo(routes);
-        new RouterOrders(context).addTo(routes);
+        new OperatorCommandRoutes(context).addTo(routes);
         FleetResource fleets = new FleetResource(context);
         fleets.addTo(routes);
         fleets.addNestedTo(routes, "routers", routers, FleetResource::routers);

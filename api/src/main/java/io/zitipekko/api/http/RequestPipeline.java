@@ -166,7 +166,7 @@ public final class RequestPipeline {
     private void refused(RequestContext request, Throwable cause) {
         if (cause instanceof EnrollmentException refusal) {
             refused(
-                    AccessRefused.Door.ENROLLMENT,
+                    AccessRefused.RequestKind.ENROLLMENT,
                     request.caller(),
                     request.peer(),
                     request.method() + " " + request.path(),
@@ -175,7 +175,7 @@ public final class RequestPipeline {
                 && (error.status() == 401 || error.status() == 403)
                 && !error.code().equals("INVALID_AUTH")) {
             refused(
-                    AccessRefused.Door.API,
+                    AccessRefused.RequestKind.API,
                     request.caller(),
                     request.peer(),
                     request.method() + " " + request.path(),
@@ -183,7 +183,7 @@ public final class RequestPipeline {
         }
     }
 
-    private void refused(AccessRefused.Door door, Optional<Caller> caller, TlsPeer peer, String call, String reason) {
+    private void refused(AccessRefused.RequestKind door, Optional<Caller> caller, TlsPeer peer, String call, String reason) {
         context.events()
                 .publish(new AccessRefused(
                         context.clock().instant(),
@@ -211,7 +211,7 @@ public final class RequestPipeline {
             return caller;
         }
         refused(
-                AccessRefused.Door.API,
+                AccessRefused.RequestKind.API,
                 caller,
                 peer,
                 call,

@@ -20,7 +20,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.transport.metrics.Measurement;
+import io.zitipekko.transport.metrics.Metric;
 import io.zitipekko.transport.metrics.PrometheusText;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -79,7 +79,7 @@ public final class ControllerMetrics implements AutoCloseable {
                 logins(method, "success");
             }
         }
-        for (AccessRefused.Door door : AccessRefused.Door.values()) {
+        for (AccessRefused.RequestKind door : AccessRefused.RequestKind.values()) {
             refusals(door);
         }
         this.subscription = controller.events().subscribe(this::on);
@@ -183,7 +183,7 @@ public final class ControllerMetrics implements AutoCloseable {
     static MetricsEvent withoutManyLinks(MetricsEvent report) {
         long links = report.measurements().stream()
                 .filter(ControllerMetrics::isOfLink)
-                .map(Measurement::entity)
+                .map(Metric::entity)
                 .distinct()
                 .count();
         return links <= MAX_LINKS
@@ -198,7 +198,7 @@ public final class ControllerMetrics implements AutoCloseable {
                         report.repeated());
     }
 
-    private static boolean isOfLink(Measurement measurement) {
+    private static boolean isOfLink(Metric measurement) {
         return measurement.name().startsWith("link.") && !measurement.entity().isEmpty();
     }
 
@@ -233,7 +233,7 @@ public final class ControllerMetrics implements AutoCloseable {
                 .register(meters.registry());
     }
 
-    private Counter refusals(AccessRefused.Door door) {
+    private Counter refusals(AccessRefused.RequestKind door) {
         return Counter.builder("ziti.refusals")
                 .description("Refused requests by kind")
                 .tag("kind", door.name().toLowerCase(java.util.Locale.ROOT))

@@ -11,7 +11,7 @@ import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.answer.Envelope;
-import io.zitipekko.api.oidc.login.Wanted;
+import io.zitipekko.api.oidc.login.ResponseFormat;
 import io.zitipekko.api.oidc.page.LoginPage;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +99,7 @@ public final class Answers {
     }
 
     private static ApiResponse refusal(RequestContext request, OidcException refusal) {
-        return Wanted.isPage(request)
+        return ResponseFormat.isPage(request)
                 ? LoginPage.notice(
                                 "This request cannot be used",
                                 "The application made a mistake: " + refusal.getMessage())
@@ -113,13 +113,13 @@ public final class Answers {
             try {
                 return handler.handle(request).exceptionally(failure -> {
                     Throwable cause = BoundedWork.cause(failure);
-                    if (cause instanceof ApiError error && Wanted.isPage(request)) {
+                    if (cause instanceof ApiError error && ResponseFormat.isPage(request)) {
                         return ended(error);
                     }
                     throw new CompletionException(cause);
                 });
             } catch (ApiError error) {
-                if (Wanted.isPage(request)) {
+                if (ResponseFormat.isPage(request)) {
                     return CompletableFuture.completedFuture(ended(error));
                 }
                 throw error;

@@ -18,7 +18,7 @@ public final class OidcApi {
         new FactorRoutes(context).addTo(routes);
         new TokenRoutes(context).addTo(routes);
         new InfoRoutes(context).addTo(routes);
-        new LogOutRoutes(context).addTo(routes);
+        new LogoutRoutes(context).addTo(routes);
         return routes.build();
     }
 }

@@ -9,7 +9,7 @@ import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.oidc.login.AuthQueries;
 import io.zitipekko.api.oidc.login.LoginBrowser;
-import io.zitipekko.api.oidc.login.Wanted;
+import io.zitipekko.api.oidc.login.ResponseFormat;
 import io.zitipekko.api.oidc.page.FactorPages;
 import io.zitipekko.api.oidc.page.LoginPage;
 import java.util.List;
@@ -57,7 +57,7 @@ public record OidcContext(OidcServices services, Issuers issuers, RedirectRules 
         if (missing.isEmpty()) {
             return Answers.redirect(issuer + "/authorize/callback?id=" + id);
         }
-        if (Wanted.by(request) == Wanted.JSON) {
+        if (ResponseFormat.by(request) == ResponseFormat.JSON) {
             return AuthQueries.answer(missing);
         }
         LoginPage page = missing.get(0) instanceof AuthQuery.Totp totp

@@ -6,8 +6,8 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
-import io.zitipekko.actors.controller.login.OneTimePasswords;
+import io.zitipekko.actors.controller.login.NetworkCa;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
 import io.zitipekko.actors.controller.login.external.KeyFetchSettings;
 import io.zitipekko.actors.controller.session.SessionServices;
@@ -128,7 +128,7 @@ final class ClientWorld implements AutoCloseable {
                 keys.getPrivate(),
                 List.of(new ServerChain(List.of(leaf), keys.getPrivate())),
                 TrustAnchors.of(List.of(root.certificate())));
-        NetworkAuthority authority = new NetworkAuthority("test", List.of(root.certificate()), signing);
+        NetworkCa authority = new NetworkCa("test", List.of(root.certificate()), signing);
         sessions = SessionServices.start(
                 kit.system(),
                 model,
@@ -141,7 +141,7 @@ final class ClientWorld implements AutoCloseable {
                         TrustedKeys.only(() -> signingKey),
                         authority,
                         EnrollmentSettings.of(List.of("tls:localhost:6262")),
-                        OneTimePasswords.DEFAULT_ISSUER,
+                        TotpEnrollments.DEFAULT_ISSUER,
                         new KeyFetch(KeyFetchSettings.DEFAULT, host -> List.of(), SystemRoots::trust, address -> {
                             throw new IOException("a test must not connect to " + address);
                         })),

@@ -7,8 +7,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
-import io.zitipekko.actors.controller.login.OneTimePasswords;
+import io.zitipekko.actors.controller.login.NetworkCa;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
 import io.zitipekko.actors.controller.login.external.KeyFetchSettings;
 import io.zitipekko.actors.controller.session.SessionServices;
@@ -119,7 +119,7 @@ public final class ManagementWorld implements AutoCloseable {
                 TrustAnchors.of(List.of(root.certificate())));
         CertificateAuthority signing = root.issueIntermediate(
                 CertificateSubject.commonName("signing"), KeyPairs.p256(), "test", 0, YEAR.multipliedBy(2));
-        NetworkAuthority authority = new NetworkAuthority("test", List.of(root.certificate()), signing);
+        NetworkCa authority = new NetworkCa("test", List.of(root.certificate()), signing);
         SessionServices sessions = SessionServices.start(
                 kit.system(),
                 model,
@@ -132,7 +132,7 @@ public final class ManagementWorld implements AutoCloseable {
                         TrustedKeys.only(() -> signingKey),
                         authority,
                         EnrollmentSettings.of(List.of("tls:localhost:6262")),
-                        OneTimePasswords.DEFAULT_ISSUER,
+                        TotpEnrollments.DEFAULT_ISSUER,
                         new KeyFetch(KeyFetchSettings.DEFAULT, host -> List.of(), SystemRoots::trust, address -> {
                             throw new IOException("a test must not connect to " + address);
                         })),

@@ -4,7 +4,7 @@ import io.zitipekko.actors.controller.fabric.CircuitStatus;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.fabric.LinkId;
 import io.zitipekko.actors.controller.fabric.LinkStatus;
-import io.zitipekko.actors.controller.fabric.RouterOrder;
+import io.zitipekko.actors.controller.fabric.OperatorCommand;
 import io.zitipekko.actors.controller.fabric.RouterStatus;
 import io.zitipekko.actors.controller.fabric.TerminatorStatus;
 import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
@@ -266,7 +266,7 @@ public final class StubFabric implements FabricDirectory {
     }
 
     @Override
-    public CompletionStage<Void> order(RouterId router, RouterOrder order, Duration timeout) {
+    public CompletionStage<Void> order(RouterId router, OperatorCommand order, Duration timeout) {
         if (!routers.containsKey(router.value())) {
             return CompletableFuture.failedFuture(new IllegalStateException("router is not connected"));
         }

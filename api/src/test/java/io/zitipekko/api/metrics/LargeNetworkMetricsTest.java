@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
 import io.zitipekko.api.http.answer.ApiResponse;
-import io.zitipekko.transport.metrics.Measurement;
+import io.zitipekko.transport.metrics.Metric;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LargeNetworkMetricsTest {
-    private static Measurement measurement(String entity, String name) {
-        return new Measurement(Measurement.Type.INT, "r1", entity, name, Map.of(), Map.of("value", 1));
+    private static Metric measurement(String entity, String name) {
+        return new Metric(Metric.Type.INT, "r1", entity, name, Map.of(), Map.of("value", 1));
     }
 
     private static MetricsEvent report(int links) {
@@ -36,7 +36,7 @@ class LargeNetworkMetricsTest {
         assertThat(ControllerMetrics.withoutManyLinks(report(50)).measurements())
                 .hasSize(51);
         assertThat(ControllerMetrics.withoutManyLinks(report(51)).measurements())
-                .extracting(Measurement::name)
+                .extracting(Metric::name)
                 .containsExactly("ingress.rx.bytesrate");
     }
 

@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.oidc.OidcServices;
 import io.zitipekko.actors.controller.oidc.TokenDurations;
@@ -105,7 +105,7 @@ final class OidcWorld implements AutoCloseable {
                 "localhost:1280",
                 () -> signingKey,
                 TrustedKeys.only(() -> signingKey),
-                new NetworkAuthority("test", List.of(root.certificate()), root),
+                new NetworkCa("test", List.of(root.certificate()), root),
                 EnrollmentSettings.of(List.of("tls:localhost:6262")));
         SessionServices sessions =
                 SessionServices.start(kit.system(), model, ControllerCluster.alone("test"), settings, events, clock);

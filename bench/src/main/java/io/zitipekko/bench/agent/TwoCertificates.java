@@ -6,7 +6,7 @@ import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.ControllerClient;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.auth.ServiceCatalog;
-import io.zitipekko.sdk.auth.SessionKeeper;
+import io.zitipekko.sdk.auth.SessionRefresher;
 import io.zitipekko.sdk.dial.Dialer;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.login.LoginKind;
@@ -17,7 +17,7 @@ import org.apache.pekko.actor.ActorSystem;
 
 /** An identity that logs in with one of its certificates and presents another one to routers. */
 final class TwoCertificates {
-    private final SessionKeeper keeper;
+    private final SessionRefresher keeper;
     private final EdgeChannels channels;
     private final Dialer dialer;
 
@@ -33,7 +33,7 @@ final class TwoCertificates {
         ControllerClient client =
                 new ControllerClient(atController.controllers(), SslContexts.client(logsIn), options.httpTimeout());
         channels = new EdgeChannels(system, options);
-        keeper = new SessionKeeper(
+        keeper = new SessionRefresher(
                 system,
                 client,
                 new Credentials.Certificate(connects),

@@ -5,7 +5,7 @@ import io.zitipekko.bench.control.ApiConnection;
 import io.zitipekko.bench.process.BenchNetwork;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
-import io.zitipekko.local.OtherAuthority;
+import io.zitipekko.local.ThirdPartyCa;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -196,7 +196,7 @@ final class VictimKinds {
 
     /** A victim with its own certificate authority. */
     private Victim ca() {
-        OtherAuthority authority = OtherAuthority.register(setup(), fresh("authority"));
+        ThirdPartyCa authority = ThirdPartyCa.register(setup(), fresh("authority"));
         String name = fresh("victim");
         authority.identity(name, "clients");
         return new Victim(

@@ -349,8 +349,8 @@ public final class QuickstartCommand implements Callable<Integer> {
             ZitiIdentityFile client = ZitiIdentityFile.read(network.home().identityFile(CLIENT));
             VerifiedExchange.Result result = VerifiedExchange.exchange(applications, client, SERVICE, EXCHANGED);
             if (rehearse) {
-                Rehearsal.run(() -> network.login(user, password), applications, client, SERVICE);
-                MemberRehearsal.run(network.home().folder().resolve("members"), user, password);
+                TrainingRun.run(() -> network.login(user, password), applications, client, SERVICE);
+                ClusterTrainingRun.run(network.home().folder().resolve("members"), user, password);
             }
             return result;
         } catch (IOException e) {

@@ -2,7 +2,7 @@ package io.zitipekko.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.config.SmallestFiles;
+import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.transport.address.TransportAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ class StartNodeTest {
     private void smallestFile(String name, String address) throws IOException {
         Files.writeString(
                 folder.resolve("smallest.yml"),
-                SmallestFiles.controller(Path.of("pki"), name, TransportAddress.parse("tls:" + address)));
+                MinimalConfigs.controller(Path.of("pki"), name, TransportAddress.parse("tls:" + address)));
     }
 
     private String controllerFile() throws IOException {
@@ -331,7 +331,7 @@ class StartNodeTest {
         String reEnroll = "edge re-enroll edge-router net-router-1 -o router.jwt";
         Files.writeString(
                 folder.resolve("router.yml"),
-                SmallestFiles.router(
+                MinimalConfigs.router(
                         "router",
                         TransportAddress.parse("tls:inside:3022"),
                         TransportAddress.parse("tls:c:1280"),

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.config.ControllerFile;
-import io.zitipekko.config.ControllerFileReader;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
@@ -96,7 +96,7 @@ class FirstAdministratorIT {
     void aLostPasswordIsReplacedWhileTheControllerIsStopped() {
         NetworkHome home = new NetworkHome(folder, FreePorts.neighbors(2), 1);
         home.prepare();
-        ControllerFile file = ControllerFileReader.read(home.controllerFile());
+        ControllerConfig file = ControllerConfigReader.read(home.controllerFile());
         try (LocalNetwork network = new LocalNetwork(home)) {
             network.init("keeper", "of-the-keys");
 
@@ -116,7 +116,7 @@ class FirstAdministratorIT {
     void aLostPasswordIsReplacedAlsoIfThePolicyAdmitsNoPasswordAlone() {
         NetworkHome home = new NetworkHome(folder, FreePorts.neighbors(2), 1);
         home.prepare();
-        ControllerFile file = ControllerFileReader.read(home.controllerFile());
+        ControllerConfig file = ControllerConfigReader.read(home.controllerFile());
         try (LocalNetwork network = new LocalNetwork(home)) {
             network.startNewController("keeper", "of-the-keys");
             ObjectNode noPasswords = JSON.createObjectNode();
@@ -158,7 +158,7 @@ class FirstAdministratorIT {
         }
     }
 
-    private static String reset(ControllerFile file, String user, String password) {
+    private static String reset(ControllerConfig file, String user, String password) {
         return PasswordReset.reset(file, user, password, true, Clock.systemUTC())
                 .toCompletableFuture()
                 .join();

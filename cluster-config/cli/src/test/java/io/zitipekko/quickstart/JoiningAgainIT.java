@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
-import io.zitipekko.actors.controller.cluster.FormerControllers;
-import io.zitipekko.config.ControllerFile;
-import io.zitipekko.config.ControllerFileReader;
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.AgentFolder;
 import io.zitipekko.node.cluster.AgentSocket;
-import io.zitipekko.node.cluster.Meeting;
+import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.node.cluster.MemberCall;
-import io.zitipekko.node.cluster.MemberDoor;
+import io.zitipekko.node.cluster.MemberEndpoint;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.provider.NativeCryptography;
@@ -47,19 +47,19 @@ class JoiningAgainIT {
         int port = FreePorts.neighbors(NetworkHome.ports(2, 1));
         NetworkHome home = new NetworkHome(folder, port, 1, port, 2);
         home.prepare();
-        ControllerFile file = ControllerFileReader.read(home.controllerFile(0));
+        ControllerConfig file = ControllerConfigReader.read(home.controllerFile(0));
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 "member",
                 ConfigFactory.load(ConfigFactory.parseResourcesAnySyntax("ziti-router-node")));
-        MemberDoor door =
-                new MemberDoor(file.settings().identity(), file.settings().trustDomain(), new FormerControllers());
+        MemberEndpoint door =
+                new MemberEndpoint(file.settings().identity(), file.settings().trustDomain(), new RemovedMembers());
         SharedTlsListener member = SharedTlsListener.bind(
                         system,
                         "127.0.0.1",
                         home.controllerPort(0),
                         List.of(door.serving(
-                                new Meeting("ctrl1", "localhost:1"),
+                                new MemberHello("ctrl1", "localhost:1"),
                                 call -> refuse(door, system, (MemberCall.Add) call))),
                         ListenerLimits.DEFAULT)
                 .toCompletableFuture()
@@ -91,7 +91,7 @@ class JoiningAgainIT {
     }
 
     /** Fails after the new controller's log has begun, as a member does if no controller leads. */
-    private CompletionStage<JsonNode> refuse(MemberDoor door, ActorSystem<?> system, MemberCall.Add call) {
+    private CompletionStage<JsonNode> refuse(MemberEndpoint door, ActorSystem<?> system, MemberCall.Add call) {
         attempts.incrementAndGet();
         return door.call(system, TransportAddress.parse(call.address()), new MemberCall.Meet())
                 .thenApply(met -> {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.config.ControllerFile;
-import io.zitipekko.config.ControllerFileReader;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.node.cluster.AgentFolder;
@@ -64,7 +64,7 @@ class JoiningByItselfIT {
     }
 
     private void begin(int controller) {
-        ControllerFile file = ControllerFileReader.read(home.controllerFile(controller));
+        ControllerConfig file = ControllerConfigReader.read(home.controllerFile(controller));
         ControllerInit.init(file, "admin", "admin-password", ControllerInit.DEFAULT_NAME, Clock.systemUTC())
                 .toCompletableFuture()
                 .join();

@@ -2,9 +2,9 @@ package io.zitipekko.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.config.ControllerFile;
-import io.zitipekko.config.ControllerFileReader;
-import io.zitipekko.config.RouterFileReader;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.local.NetworkHome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ class QuickstartCommandTest {
         NetworkHome home = new NetworkHome(folder, 5000, 1);
         home.prepare();
         assertThat(home.hasConsole()).isFalse();
-        assertThat(ControllerFileReader.read(home.controllerFile(), Clock.systemUTC())
+        assertThat(ControllerConfigReader.read(home.controllerFile(), Clock.systemUTC())
                         .web()
                         .get(0)
                         .pages())
@@ -42,11 +42,11 @@ class QuickstartCommandTest {
         home.prepare();
 
         assertThat(home.hasConsole()).isTrue();
-        assertThat(ControllerFileReader.read(home.controllerFile(), Clock.systemUTC())
+        assertThat(ControllerConfigReader.read(home.controllerFile(), Clock.systemUTC())
                         .web()
                         .get(0)
                         .pages())
-                .extracting(ControllerFile.WebPage::location)
+                .extracting(ControllerConfig.WebPage::location)
                 .containsExactly(console);
     }
 
@@ -59,12 +59,12 @@ class QuickstartCommandTest {
 
             String host = address.contains(":") ? "[" + address + "]" : address;
             assertThat(home.lacksAddress()).isFalse();
-            assertThat(ControllerFileReader.read(home.controllerFile(), Clock.systemUTC())
+            assertThat(ControllerConfigReader.read(home.controllerFile(), Clock.systemUTC())
                             .web()
                             .get(0)
                             .bindPoints())
-                    .containsExactly(new ControllerFile.BindPoint("0.0.0.0", 5000, host + ":5000"));
-            assertThat(RouterFileReader.readForEnrollment(home.routerFile(0))
+                    .containsExactly(new ControllerConfig.BindPoint("0.0.0.0", 5000, host + ":5000"));
+            assertThat(RouterConfigReader.readForEnrollment(home.routerFile(0))
                             .csr()
                             .toString())
                     .contains("localhost", address);

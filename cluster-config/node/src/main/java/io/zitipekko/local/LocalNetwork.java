@@ -3,8 +3,8 @@ package io.zitipekko.local;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.config.ControllerFileReader;
-import io.zitipekko.config.RouterFileReader;
+import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.controller.ControllerInit;
@@ -69,7 +69,7 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
     /** Creates the store with its administrator. Call it once, before the first start. */
     public void init(String user, String password) {
         await(ControllerInit.init(
-                ControllerFileReader.read(home.controllerFile(), clock),
+                ControllerConfigReader.read(home.controllerFile(), clock),
                 user,
                 password,
                 ControllerInit.DEFAULT_NAME,
@@ -94,11 +94,11 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
     /** Does the work of {@link #init} and {@link #startController} in half the time. */
     public void startNewController(String user, String password) {
         controller = await(ControllerNode.startNew(
-                ControllerFileReader.read(home.controllerFile(), clock), user, password, clock));
+                ControllerConfigReader.read(home.controllerFile(), clock), user, password, clock));
     }
 
     public void startController() {
-        controller = await(ControllerNode.start(ControllerFileReader.read(home.controllerFile(), clock), clock));
+        controller = await(ControllerNode.start(ControllerConfigReader.read(home.controllerFile(), clock), clock));
     }
 
     public void stopController() {
@@ -136,12 +136,12 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
         String id = management().create("edge-routers", body).path("id").asText();
         String jwt =
                 management().get("edge-routers/" + id).path("enrollmentJwt").asText();
-        RouterEnrollment.enroll(RouterFileReader.readForEnrollment(home.routerFile(i)), jwt);
+        RouterEnrollment.enroll(RouterConfigReader.readForEnrollment(home.routerFile(i)), jwt);
     }
 
     public RouterNode startRouter(int i) {
         RouterNode node = await(
-                RouterNode.start(RouterFileReader.readForRun(home.routerFile(i), new ArrayList<>(), clock), clock));
+                RouterNode.start(RouterConfigReader.readForRun(home.routerFile(i), new ArrayList<>(), clock), clock));
         routers.put(i, node);
         return node;
     }

@@ -1,6 +1,6 @@
 package io.zitipekko.openziti;
 
-import io.zitipekko.actors.controller.log.folder.DurableFile;
+import io.zitipekko.actors.controller.raft.folder.DurableFile;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;

@@ -227,11 +227,11 @@ final class YamlFileTest {
     void theSmallestFilesNameAnIpv6Address() throws IOException {
         TransportAddress address = TransportAddress.parse("tls:[::1]:1280");
 
-        Section controller = load(SmallestFiles.controller(Path.of("pki"), "ctrl1", address));
+        Section controller = load(MinimalConfigs.controller(Path.of("pki"), "ctrl1", address));
         assertThat(controller.requiredSection("edge").requiredSection("api").text("address"))
                 .hasValue("[::1]:1280");
 
-        Section router = load(SmallestFiles.router("r1", address, address, false));
+        Section router = load(MinimalConfigs.router("r1", address, address, false));
         assertThat(router.requiredSection("ctrl").text("endpoint")).hasValue("tls:[::1]:1280");
     }
 

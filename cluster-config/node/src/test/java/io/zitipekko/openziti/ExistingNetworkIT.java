@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
-import io.zitipekko.actors.controller.log.ReplicatedModel;
-import io.zitipekko.config.ControllerFile;
-import io.zitipekko.config.ControllerFileReader;
-import io.zitipekko.config.RouterFileReader;
+import io.zitipekko.actors.controller.raft.ReplicatedModel;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.node.controller.ControllerImport;
 import io.zitipekko.node.controller.ControllerNode;
@@ -84,7 +84,7 @@ final class ExistingNetworkIT {
                         text("the.same.text"),
                         "expiresAt",
                         time(Instant.now().plus(Duration.ofHours(1)))));
-        ControllerFile file = controller(pki, stored);
+        ControllerConfig file = controller(pki, stored);
 
         assertThat(ControllerImport.run(file, file.dataDir().resolve("mistyped.db"), Clock.systemUTC()))
                 .isCompletedExceptionally();
@@ -104,7 +104,7 @@ final class ExistingNetworkIT {
             List<RouterNode> routers = new ArrayList<>();
             for (Path router : List.of(first, second)) {
                 RouterNode node = await(
-                        RouterNode.start(RouterFileReader.readForRun(router, new ArrayList<>()), Clock.systemUTC()));
+                        RouterNode.start(RouterConfigReader.readForRun(router, new ArrayList<>()), Clock.systemUTC()));
                 running.add(0, () -> await(node.stop()));
                 routers.add(node);
             }
@@ -228,7 +228,7 @@ final class ExistingNetworkIT {
     }
 
     /** A file as OpenZiti's quickstart writes it, with the store that its controller left. */
-    private ControllerFile controller(ZitiPki pki, StoredNetwork stored) throws Exception {
+    private ControllerConfig controller(ZitiPki pki, StoredNetwork stored) throws Exception {
         stored.write(Files.createDirectories(folder.resolve("raft")).resolve("ctrl-ha.db"));
         write("client.chain.pem", pki.node("instance-1", false));
         write("server.chain.pem", pki.node("instance-1", true));
@@ -236,7 +236,7 @@ final class ExistingNetworkIT {
         write("root-ca.cert", Pem.write(pki.root));
         write("intermediate-ca.cert", Pem.write(pki.intermediate));
         write("intermediate-ca.key", Pem.write(pki.intermediateKey.getPrivate()));
-        return ControllerFileReader.read(write(
+        return ControllerConfigReader.read(write(
                 "ctrl.yaml",
                 """
                 v: 3

@@ -66,7 +66,7 @@ final class RefusedTakeoverTest {
         AtomicInteger proposals = new AtomicInteger();
         Model full = new Refusing(changes -> proposals.incrementAndGet() > 2, ModelException.Kind.UNWRITABLE);
 
-        assertThat(ModelTakeover.run(store, full, folder)).isCompletedExceptionally();
+        assertThat(ModelImport.run(store, full, folder)).isCompletedExceptionally();
 
         assertThat(UnfinishedImport.refusal(folder))
                 .hasValueSatisfying(refusal -> assertThat(refusal).hasMessageContaining("run the import again"));
@@ -81,7 +81,7 @@ final class RefusedTakeoverTest {
         Path store = folder.resolve("ctrl-ha.db");
         stored.write(store);
 
-        ModelTakeover.run(store, new Refusing(changes -> changes > 7, ModelException.Kind.INVALID), folder)
+        ModelImport.run(store, new Refusing(changes -> changes > 7, ModelException.Kind.INVALID), folder)
                 .toCompletableFuture()
                 .get();
 

@@ -42,7 +42,7 @@ final class WrongInputIT {
         }
     }
 
-    private record Door(String alpn, int port) {}
+    private record Endpoint(String alpn, int port) {}
 
     private static List<Attempt> attempts(String owner) {
         String id = HexFormat.of().formatHex(owner.getBytes(StandardCharsets.UTF_8));
@@ -82,14 +82,14 @@ final class WrongInputIT {
             SSLContext stranger = SslContexts.client(
                     Identity.load(overlay.client("stranger").identityConfig().orElseThrow()));
             String router = overlay.management().resolve("edge-routers", "name:" + NetworkHome.routerName(0));
-            List<Door> doors = List.of(
-                    new Door("ziti-ctrl", overlay.network().home().portBase()),
-                    new Door("ziti-link", overlay.network().home().routerPort(0)),
-                    new Door("ziti-edge", overlay.network().home().routerPort(0)));
+            List<Endpoint> doors = List.of(
+                    new Endpoint("ziti-ctrl", overlay.network().home().portBase()),
+                    new Endpoint("ziti-link", overlay.network().home().routerPort(0)),
+                    new Endpoint("ziti-edge", overlay.network().home().routerPort(0)));
 
             try (OverlayCircuit circuit = overlay.open(client, MiniOverlay.ECHO)) {
                 List<CompletableFuture<Void>> all = new ArrayList<>();
-                for (Door door : doors) {
+                for (Endpoint door : doors) {
                     for (Attempt attempt : attempts(router)) {
                         all.add(CompletableFuture.runAsync(() -> assertOpensNothing(stranger, door, attempt), peers));
                     }
@@ -106,7 +106,7 @@ final class WrongInputIT {
         }
     }
 
-    private static void assertOpensNothing(SSLContext tls, Door door, Attempt attempt) {
+    private static void assertOpensNothing(SSLContext tls, Endpoint door, Attempt attempt) {
         String what = attempt.name() + " at " + door.alpn();
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket("localhost", door.port())) {

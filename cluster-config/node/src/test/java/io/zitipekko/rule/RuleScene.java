@@ -21,7 +21,7 @@ import io.zitipekko.actors.model.id.MfaId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Mfas;
-import io.zitipekko.local.OtherAuthority;
+import io.zitipekko.local.ThirdPartyCa;
 import io.zitipekko.overlay.MiniOverlay;
 import io.zitipekko.overlay.SdkByHand;
 import io.zitipekko.sdk.ZitiIdentityFile;
@@ -144,7 +144,7 @@ final class RuleScene implements AutoCloseable {
     }
 
     /** A scene whose client or host has a third party's certificate. */
-    static RuleScene under(MiniOverlay overlay, @Nullable OtherAuthority ofClient, @Nullable OtherAuthority ofHost) {
+    static RuleScene under(MiniOverlay overlay, @Nullable ThirdPartyCa ofClient, @Nullable ThirdPartyCa ofHost) {
         return enrolled(
                 overlay, ofClient == null ? null : ofClient::identity, ofHost == null ? null : ofHost::identity);
     }

@@ -55,7 +55,7 @@ public final class IdentityRenewal {
     private static final Duration LONGEST_LEAD = Duration.ofDays(30);
 
     private final ControllerClient client;
-    private final SessionKeeper keeper;
+    private final SessionRefresher keeper;
     private final RenewedCertificates store;
     private final Function<Identity, ControllerClient> clientOf;
     private final Consumer<Identity> use;
@@ -85,7 +85,7 @@ public final class IdentityRenewal {
             ActorSystem system,
             Identity identity,
             ControllerClient client,
-            SessionKeeper keeper,
+            SessionRefresher keeper,
             RenewedCertificates store,
             Function<Identity, ControllerClient> clientOf,
             Consumer<Identity> use,

@@ -22,7 +22,7 @@ final class ReplacedSession {
 
     private final ActorSystem system;
     private final ControllerClient client;
-    private final SessionKeeper.Listener listener;
+    private final SessionRefresher.Listener listener;
     private final Backoff backoff;
     private volatile LoggedIn login;
     private volatile ApiSession session;
@@ -35,7 +35,7 @@ final class ReplacedSession {
     ReplacedSession(
             ActorSystem system,
             ControllerClient client,
-            SessionKeeper.Listener listener,
+            SessionRefresher.Listener listener,
             Backoff backoff,
             LoggedIn login,
             ApiSession session) {
@@ -69,7 +69,7 @@ final class ReplacedSession {
             return CompletableFuture.completedStage(null);
         }
         ended = true;
-        return LogOut.of(client, login);
+        return Logout.of(client, login);
     }
 
     private void renew() {
@@ -88,7 +88,7 @@ final class ReplacedSession {
                 listener.onNewToken(session);
                 backoff.reset();
                 renewAfter(session.lifetime().dividedBy(2));
-            } else if (SessionKeeper.isRefusal(failure)) {
+            } else if (SessionRefresher.isRefusal(failure)) {
                 LOG.debug(
                         "API session {} ends with its certificate: {}",
                         session.id(),

@@ -35,7 +35,7 @@ public final class ServiceCatalog {
     private record SessionKey(String serviceId, ServiceSession.Type type) {}
 
     private final ControllerClient client;
-    private final SessionKeeper keeper;
+    private final SessionRefresher keeper;
     private final ServiceNames names;
     private final ConcurrentHashMap<String, CompletionStage<ServiceDetail>> services = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<SessionKey, CompletionStage<ServiceSession>> sessions = new ConcurrentHashMap<>();
@@ -43,7 +43,7 @@ public final class ServiceCatalog {
             new ConcurrentHashMap<>();
     private final RouterLists latestRouters = new RouterLists(this::listedRouters, System::nanoTime);
 
-    public ServiceCatalog(ControllerClient client, SessionKeeper keeper) {
+    public ServiceCatalog(ControllerClient client, SessionRefresher keeper) {
         this.client = client;
         this.keeper = keeper;
         this.names = new ServiceNames(filter -> keeper.authenticated(session -> client.get(

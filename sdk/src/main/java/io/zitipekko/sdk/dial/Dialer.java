@@ -10,7 +10,7 @@ import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import io.zitipekko.sdk.auth.ServiceCatalog;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.auth.ServiceSession;
-import io.zitipekko.sdk.auth.SessionKeeper;
+import io.zitipekko.sdk.auth.SessionRefresher;
 import io.zitipekko.sdk.edge.CircuitConnection;
 import io.zitipekko.sdk.edge.ConnId;
 import io.zitipekko.sdk.edge.DataConnection;
@@ -60,19 +60,19 @@ public final class Dialer {
     private record Dialed(OutgoingConnection connection, Flow<ByteString, ByteString, NotUsed> flow) {}
 
     /** @param session permission to dial; empty when the router checks the permission itself */
-    private record Way(EdgeChannel channel, ApiSession apiSession, Optional<ServiceSession> session) {}
+    private record Route(EdgeChannel channel, ApiSession apiSession, Optional<ServiceSession> session) {}
 
-    private final SessionKeeper keeper;
+    private final SessionRefresher keeper;
     private final ServiceCatalog catalog;
     private final EdgeChannels channels;
     private final Posture posture;
 
     /** Creates a dialer that answers no posture checks. */
-    public Dialer(SessionKeeper keeper, ServiceCatalog catalog, EdgeChannels channels) {
+    public Dialer(SessionRefresher keeper, ServiceCatalog catalog, EdgeChannels channels) {
         this(keeper, catalog, channels, Posture.SILENT);
     }
 
-    public Dialer(SessionKeeper keeper, ServiceCatalog catalog, EdgeChannels channels, Posture posture) {
+    public Dialer(SessionRefresher keeper, ServiceCatalog catalog, EdgeChannels channels, Posture posture) {
         this.keeper = keeper;
         this.catalog = catalog;
         this.channels = channels;
@@ -135,28 +135,28 @@ public final class Dialer {
                         : CompletableFuture.failedStage(ZitiException.unwrapped(refusal)));
     }
 
-    private CompletionStage<Way> way(ServiceDetail service, ApiSession session) {
+    private CompletionStage<Route> way(ServiceDetail service, ApiSession session) {
         if (!session.hasAccessToken()) {
             return wayWithSession(service);
         }
         return catalog.edgeRouters(service)
                 .thenCompose(routers -> channels.best(session, routers))
                 .thenCompose(channel -> channel.connectsWithoutSession()
-                        ? CompletableFuture.completedStage(new Way(channel, session, Optional.empty()))
+                        ? CompletableFuture.completedStage(new Route(channel, session, Optional.empty()))
                         : wayWithSession(service));
     }
 
-    private CompletionStage<Way> wayWithSession(ServiceDetail service) {
+    private CompletionStage<Route> wayWithSession(ServiceDetail service) {
         return catalog.session(service, ServiceSession.Type.DIAL)
                 .thenCompose(session -> channels.best(session.apiSession(), catalog.edgeRouters(service, session))
-                        .thenApply(channel -> new Way(channel, session.apiSession(), Optional.of(session))));
+                        .thenApply(channel -> new Route(channel, session.apiSession(), Optional.of(session))));
     }
 
     private static boolean isRefusedByController(Throwable failure) {
         return ZitiException.unwrapped(failure).getCause() instanceof ApiException refusal && refusal.status() < 429;
     }
 
-    private CompletionStage<Dialed> dialOver(Way way, ServiceDetail service, DialOptions options, boolean mayRetry) {
+    private CompletionStage<Dialed> dialOver(Route way, ServiceDetail service, DialOptions options, boolean mayRetry) {
         return posture.tell(way.channel(), way.apiSession())
                 .thenCompose(told -> connect(way, service, options))
                 .exceptionallyCompose(failure -> {
@@ -195,7 +195,7 @@ public final class Dialer {
      * Whether the controllers have lost the router that refused a dial. Such a router keeps its connections to
      * applications, but can open no circuit. Another router may be able to.
      */
-    private CompletionStage<Boolean> isOffline(Way way, ServiceDetail service) {
+    private CompletionStage<Boolean> isOffline(Route way, ServiceDetail service) {
         CompletionStage<List<EdgeRouterDetail>> now = way.session().isEmpty()
                 ? catalog.edgeRouters(service)
                 : catalog.session(service, ServiceSession.Type.DIAL)
@@ -234,7 +234,7 @@ public final class Dialer {
                         .isPresent();
     }
 
-    private CompletionStage<Dialed> connect(Way way, ServiceDetail service, DialOptions options) {
+    private CompletionStage<Dialed> connect(Route way, ServiceDetail service, DialOptions options) {
         EdgeChannel channel = way.channel();
         String what = "dial of service '" + service.name() + "' by router '" + channel.router() + "'";
         KeyExchange keys = service.encryptionRequired() ? KeyExchange.generate() : null;
@@ -343,7 +343,7 @@ public final class Dialer {
     }
 
     private static Message connectMessage(
-            ConnId id, Way way, ServiceDetail service, DialOptions options, @Nullable KeyExchange keys, Span span) {
+            ConnId id, Route way, ServiceDetail service, DialOptions options, @Nullable KeyExchange keys, Span span) {
         Headers.Builder headers = Headers.builder()
                 .int32(EdgeHeader.CONN_ID, id.value())
                 .int32(EdgeHeader.SEQ, 0)

@@ -8,7 +8,7 @@ import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import io.zitipekko.sdk.auth.ServiceCatalog;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.auth.ServiceSession;
-import io.zitipekko.sdk.auth.SessionKeeper;
+import io.zitipekko.sdk.auth.SessionRefresher;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.posture.Posture;
 import io.zitipekko.transport.edge.EdgeErrorCode;
@@ -47,7 +47,7 @@ final class Hosting implements ServiceBinding {
     private static final Duration A_MOMENT = Duration.ofMillis(500);
 
     private final ActorSystem system;
-    private final SessionKeeper keeper;
+    private final SessionRefresher keeper;
     private final ServiceCatalog catalog;
     private final EdgeChannels channels;
     private final Posture posture;
@@ -88,7 +88,7 @@ final class Hosting implements ServiceBinding {
     Hosting(
             ActorSystem system,
             ZitiOptions options,
-            SessionKeeper keeper,
+            SessionRefresher keeper,
             ServiceCatalog catalog,
             EdgeChannels channels,
             Posture posture,

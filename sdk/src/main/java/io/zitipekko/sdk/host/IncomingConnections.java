@@ -4,7 +4,7 @@ import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ServiceCatalog;
-import io.zitipekko.sdk.auth.SessionKeeper;
+import io.zitipekko.sdk.auth.SessionRefresher;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.posture.Posture;
 import java.time.Duration;
@@ -62,7 +62,7 @@ public final class IncomingConnections
     private final SourceShape<IncomingConnection> shape = SourceShape.of(out);
     private final ActorSystem system;
     private final ZitiOptions options;
-    private final SessionKeeper keeper;
+    private final SessionRefresher keeper;
     private final ServiceCatalog catalog;
     private final EdgeChannels channels;
     private final String service;
@@ -73,7 +73,7 @@ public final class IncomingConnections
     public IncomingConnections(
             ActorSystem system,
             ZitiOptions options,
-            SessionKeeper keeper,
+            SessionRefresher keeper,
             ServiceCatalog catalog,
             EdgeChannels channels,
             String service,
@@ -84,7 +84,7 @@ public final class IncomingConnections
     public IncomingConnections(
             ActorSystem system,
             ZitiOptions options,
-            SessionKeeper keeper,
+            SessionRefresher keeper,
             ServiceCatalog catalog,
             EdgeChannels channels,
             String service,

@@ -23,7 +23,7 @@ final class LegacyLogin {
     private final ControllerSite site;
     private final Credentials credentials;
     private final List<String> configTypes;
-    private final OneTimeCodeDialogue codes;
+    private final TotpPrompt codes;
     private final SecondTokens seconds;
 
     LegacyLogin(
@@ -35,7 +35,7 @@ final class LegacyLogin {
         this.site = site;
         this.credentials = credentials;
         this.configTypes = configTypes;
-        this.codes = new OneTimeCodeDialogue(codes);
+        this.codes = new TotpPrompt(codes);
         this.seconds = seconds;
     }
 

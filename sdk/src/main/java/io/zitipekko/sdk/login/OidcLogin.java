@@ -46,7 +46,7 @@ final class OidcLogin {
     private final URI provider;
     private final Credentials credentials;
     private final List<String> configTypes;
-    private final OneTimeCodeDialogue codes;
+    private final TotpPrompt codes;
     private final SecondTokens seconds;
     private final CodeVerifier verifier = CodeVerifier.create();
     private final String state = CodeVerifier.random();
@@ -63,7 +63,7 @@ final class OidcLogin {
         this.provider = provider;
         this.credentials = credentials;
         this.configTypes = configTypes;
-        this.codes = new OneTimeCodeDialogue(codes);
+        this.codes = new TotpPrompt(codes);
         this.seconds = seconds;
     }
 

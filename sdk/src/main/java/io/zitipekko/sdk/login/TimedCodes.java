@@ -46,7 +46,7 @@ public final class TimedCodes implements OneTimeCodes {
      */
     public <T> CompletionStage<T> renew(Function<String, CompletionStage<T>> give) {
         Instant before = last;
-        return new OneTimeCodeDialogue(this).ask(Optional.empty(), give).exceptionallyCompose(failure -> {
+        return new TotpPrompt(this).ask(Optional.empty(), give).exceptionallyCompose(failure -> {
             // A one-time password that no controller has accepted must not count.
             last = before;
             Throwable cause = ZitiException.unwrapped(failure);

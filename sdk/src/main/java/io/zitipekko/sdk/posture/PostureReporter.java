@@ -7,7 +7,7 @@ import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.ControllerClient;
 import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.auth.SessionKeeper;
+import io.zitipekko.sdk.auth.SessionRefresher;
 import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.login.TimedCodes;
 import io.zitipekko.transport.channel.Lane;
@@ -53,7 +53,7 @@ public final class PostureReporter implements Posture {
 
     private final ActorSystem system;
     private final ControllerClient client;
-    private final SessionKeeper keeper;
+    private final SessionRefresher keeper;
     private final SecondFactor factor;
     private final Machine machine = new Machine();
     private final Map<EdgeChannel, Sent> routers = new ConcurrentHashMap<>();
@@ -68,7 +68,7 @@ public final class PostureReporter implements Posture {
 
     /** @param codes the application's one-time passwords, which the log-in uses, too */
     public PostureReporter(
-            ActorSystem system, ControllerClient client, SessionKeeper keeper, TimedCodes codes, Clock clock) {
+            ActorSystem system, ControllerClient client, SessionRefresher keeper, TimedCodes codes, Clock clock) {
         this.system = system;
         this.client = client;
         this.keeper = keeper;

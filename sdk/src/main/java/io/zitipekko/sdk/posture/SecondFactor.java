@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.ControllerClient;
-import io.zitipekko.sdk.auth.SessionKeeper;
+import io.zitipekko.sdk.auth.SessionRefresher;
 import io.zitipekko.sdk.login.TimedCodes;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class SecondFactor {
     private record Proof(String session, String token) {}
 
     private final ControllerClient client;
-    private final SessionKeeper keeper;
+    private final SessionRefresher keeper;
     private final TimedCodes codes;
     private final Clock clock;
     private volatile @Nullable Proof proof;
@@ -42,7 +42,7 @@ final class SecondFactor {
     // Guarded by this.
     private @Nullable CompletableFuture<Void> renewal;
 
-    SecondFactor(ControllerClient client, SessionKeeper keeper, TimedCodes codes, Clock clock) {
+    SecondFactor(ControllerClient client, SessionRefresher keeper, TimedCodes codes, Clock clock) {
         this.client = client;
         this.keeper = keeper;
         this.codes = codes;

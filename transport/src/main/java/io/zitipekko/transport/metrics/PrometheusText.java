@@ -34,8 +34,8 @@ public final class PrometheusText {
     private final Map<String, StringBuilder> families = new TreeMap<>();
 
     /** @param at time of the measurements, if the lines shall have it */
-    public void add(List<Measurement> measurements, Optional<Instant> at) {
-        for (Measurement m : measurements) {
+    public void add(List<Metric> measurements, Optional<Instant> at) {
+        for (Metric m : measurements) {
             Map<String, String> labels = new LinkedHashMap<>(m.tags());
             labels.put("source_id", m.source());
             if (!m.entity().isEmpty()) {

@@ -17,7 +17,7 @@ final class PrometheusTextTest {
 
     private static List<String> lines(MetricsMessage.Builder report, Optional<Instant> at) {
         PrometheusText text = new PrometheusText();
-        text.add(Measurement.of(report.setSourceId("r1").build(), link -> ENDS), at);
+        text.add(Metric.of(report.setSourceId("r1").build(), link -> ENDS), at);
         return text.toString().lines().toList();
     }
 

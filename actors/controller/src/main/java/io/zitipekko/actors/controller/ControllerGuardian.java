@@ -10,7 +10,7 @@ import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.Fabric;
 import io.zitipekko.actors.controller.fabric.control.ControlListenerProtocol;
 import io.zitipekko.actors.controller.fleet.FleetHost;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
 import io.zitipekko.actors.controller.oidc.OidcServices;
 import io.zitipekko.actors.controller.session.SessionServices;
@@ -40,7 +40,7 @@ import scala.concurrent.ExecutionContext;
 /**
  * The root actor of a controller node. It waits for the model, then starts the sessions and the fabric. If a part
  * cannot start, {@code started} fails with the reason and this actor stops. The actors of the fabric are its children.
- * They resume after a failure. If one of them ends all the same, the actor system ends. {@link PartWatch}
+ * They resume after a failure. If one of them ends all the same, the actor system ends. {@link ActorWatchdog}
  * notices one that is stuck.
  */
 public final class ControllerGuardian extends AbstractBehavior<ControllerGuardian.Command> {
@@ -179,14 +179,14 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
     /** Completes with the name of a part that is stuck. */
     private CompletionStage<String> watchParts() {
         getContext().getChildren().forEach(getContext()::watch);
-        PartWatch watch = new PartWatch(getContext().getChildren());
+        ActorWatchdog watch = new ActorWatchdog(getContext().getChildren());
         // In the scheduler's own thread, because stuck actors may hold all others.
         getContext()
                 .getSystem()
                 .scheduler()
                 .scheduleWithFixedDelay(
-                        PartWatch.LOOK_EVERY,
-                        PartWatch.LOOK_EVERY,
+                        ActorWatchdog.LOOK_EVERY,
+                        ActorWatchdog.LOOK_EVERY,
                         watch::look,
                         ExecutionContext.fromExecutor(Runnable::run));
         return watch.stuck();
@@ -231,7 +231,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                 signingKeys,
                 signingKeys::served,
                 keys,
-                NetworkAuthority.of(settings),
+                NetworkCa.of(settings),
                 new EnrollmentSettings(
                         settings.enrollment().identity(),
                         settings.enrollment().router(),

@@ -20,9 +20,9 @@ public final class FleetSerializer extends SerializerWithStringManifest {
 
     /** These names never change, even if the classes are renamed. */
     private static final Map<String, Class<? extends FleetMessage>> BY_NAME = Map.of(
-            "io.zitipekko.actors.fleet.FleetDoor$Knock", FleetDoor.Knock.class,
-            "io.zitipekko.actors.fleet.FleetDoor$Enter", FleetDoor.Enter.class,
-            "io.zitipekko.actors.fleet.FleetDoor$Answer", FleetDoor.Answer.class);
+            "io.zitipekko.actors.fleet.FleetDoor$Knock", FleetEndpoint.Knock.class,
+            "io.zitipekko.actors.fleet.FleetDoor$Enter", FleetEndpoint.Enter.class,
+            "io.zitipekko.actors.fleet.FleetDoor$Answer", FleetEndpoint.Answer.class);
 
     private final ObjectMapper mapper;
 

@@ -37,20 +37,20 @@ public final class FleetStreams {
      * @param from address of this node, for people
      */
     public static Flow<ByteString, ByteString, NotUsed> enter(
-            ActorSystem<?> fleet, ActorRef<FleetDoor.Command> door, String from) {
+            ActorSystem<?> fleet, ActorRef<FleetEndpoint.Command> door, String from) {
         Pair<Subscriber<ByteString>, SourceRef<ByteString>> sent = Source.<ByteString>asSubscriber()
                 .toMat(StreamRefs.<ByteString>sourceRef(), Keep.both())
                 .run(fleet);
         Pair<SinkRef<ByteString>, Publisher<ByteString>> received = StreamRefs.<ByteString>sinkRef()
                 .toMat(Sink.<ByteString>asPublisher(AsPublisher.WITHOUT_FANOUT), Keep.both())
                 .run(fleet);
-        door.tell(new FleetDoor.Enter(from, sent.second(), received.first()));
+        door.tell(new FleetEndpoint.Enter(from, sent.second(), received.first()));
         return Flow.fromSinkAndSourceCoupled(
                 Sink.fromSubscriber(sent.first()), Source.fromPublisher(received.second()));
     }
 
     /** The controller's end of a connection: bytes to send in, received bytes out. Materialize it once. */
-    public static Flow<ByteString, ByteString, NotUsed> accept(ActorSystem<?> fleet, FleetDoor.Enter entering) {
+    public static Flow<ByteString, ByteString, NotUsed> accept(ActorSystem<?> fleet, FleetEndpoint.Enter entering) {
         Publisher<ByteString> received =
                 entering.sent().getSource().runWith(Sink.asPublisher(AsPublisher.WITHOUT_FANOUT), fleet);
         Subscriber<ByteString> sent = Source.<ByteString>asSubscriber()
@@ -60,7 +60,7 @@ public final class FleetStreams {
     }
 
     /** The member whose streams these are. A message cannot forge it, because the bytes come from there. */
-    public static Address origin(ActorSystem<?> fleet, FleetDoor.Enter entering) {
+    public static Address origin(ActorSystem<?> fleet, FleetEndpoint.Enter entering) {
         return ActorPath.fromString(StreamRefResolver.get(fleet).toSerializationFormat(entering.sent()))
                 .address();
     }

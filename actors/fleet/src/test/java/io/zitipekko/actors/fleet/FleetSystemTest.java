@@ -93,11 +93,11 @@ class FleetSystemTest {
         try {
             Serialization serialization = SerializationExtension.get(system);
             Map<Object, String> forms = Map.of(
-                    new FleetDoor.Knock(system.ignoreRef()),
+                    new FleetEndpoint.Knock(system.ignoreRef()),
                     "Knock [replyTo]",
-                    new FleetDoor.Answer("ctrl1", true, ""),
+                    new FleetEndpoint.Answer("ctrl1", true, ""),
                     "Answer [controller, open, refusal]",
-                    new FleetDoor.Enter(
+                    new FleetEndpoint.Enter(
                             "r1:6263",
                             Source.<ByteString>maybe().runWith(StreamRefs.sourceRef(), system),
                             StreamRefs.<ByteString>sinkRef().to(Sink.ignore()).run(system)),
@@ -113,9 +113,9 @@ class FleetSystemTest {
                         .isEqualTo("io.zitipekko.actors.fleet.FleetDoor$" + form.getValue());
                 assertThat(serialization.deserialize(bytes, 33, name).get()).hasSameClassAs(form.getKey());
             }
-            assertThat(Serializers.manifestFor(serialization.findSerializerFor(FleetDoor.KEY), FleetDoor.KEY))
+            assertThat(Serializers.manifestFor(serialization.findSerializerFor(FleetEndpoint.KEY), FleetEndpoint.KEY))
                     .isEqualTo("io.zitipekko.actors.fleet.FleetDoor$Command");
-            assertThat(FleetDoor.KEY.id()).isEqualTo("ziti-fleet-door");
+            assertThat(FleetEndpoint.KEY.id()).isEqualTo("ziti-fleet-door");
             assertThatThrownBy(() -> serialization
                             .deserialize(new byte[] {0x60}, 33, "java.lang.String")
                             .get())

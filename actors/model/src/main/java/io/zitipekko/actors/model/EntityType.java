@@ -26,7 +26,7 @@ public final class EntityType<E extends Entity> {
     private final List<Key<E>> keys;
     private final List<Reference<E>> references;
     private final List<Size<E>> sizes;
-    private final List<Crowd<E>> crowds;
+    private final List<OwnerLimit<E>> crowds;
     private final Rules<E> rules;
     private final Optional<Examiner<E>> examiner;
     private final CapabilityLevel since;
@@ -89,7 +89,7 @@ public final class EntityType<E extends Entity> {
     }
 
     /** Look-ups by an owner under which callers may create many entities. The writer limits their number per owner. */
-    public List<Crowd<E>> crowds() {
+    public List<OwnerLimit<E>> crowds() {
         return crowds;
     }
 
@@ -133,7 +133,7 @@ public final class EntityType<E extends Entity> {
      *
      * @param most the limit for one owner
      */
-    public record Crowd<E extends Entity>(Key<E> byOwner, int most) {}
+    public record OwnerLimit<E extends Entity>(Key<E> byOwner, int most) {}
 
     /** The type and id of an entity, which need not exist. */
     public record Place(EntityType<?> type, EntityId id) {}
@@ -208,7 +208,7 @@ public final class EntityType<E extends Entity> {
         private final Set<Key<E>> keys = new LinkedHashSet<>();
         private final List<Reference<E>> references = new ArrayList<>();
         private final List<Size<E>> sizes = new ArrayList<>();
-        private final List<Crowd<E>> crowds = new ArrayList<>();
+        private final List<OwnerLimit<E>> crowds = new ArrayList<>();
         private Rules<E> rules = (entity, before, entities) -> {};
         private @Nullable Examiner<E> examiner;
         private CapabilityLevel since = CapabilityLevel.BASE;
@@ -244,7 +244,7 @@ public final class EntityType<E extends Entity> {
 
         /** Declares that callers may create many entities under one owner. The writer then limits their number. */
         public Builder<E> crowded(Key<E> byOwner, int most) {
-            crowds.add(new Crowd<>(byOwner, most));
+            crowds.add(new OwnerLimit<>(byOwner, most));
             return this;
         }
 

@@ -30,7 +30,7 @@ public record Reference<E extends Entity>(
         CASCADE,
         /**
          * The entity is deleted, too. If there are many, they are deleted in small batches. The remains already count
-         * as deleted ({@code Leftovers}).
+         * as deleted ({@code Orphans}).
          */
         CASCADE_GRADUALLY,
         /** The target cannot be deleted while the entity refers to it. */

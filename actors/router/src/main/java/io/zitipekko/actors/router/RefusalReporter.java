@@ -26,7 +26,7 @@ public final class RefusalReporter {
     private static final Logger LOG = LoggerFactory.getLogger(RefusalReporter.class);
 
     /** The kinds of refused requests. */
-    public enum Door {
+    public enum RequestKind {
         /** A connection whose TLS handshake failed. */
         CONNECTION,
         /** Another router's link. */
@@ -41,7 +41,7 @@ public final class RefusalReporter {
 
     private final ControllerClient controllers;
     private final InstantSource clock;
-    private final Map<Door, Long> counts = new ConcurrentHashMap<>();
+    private final Map<RequestKind, Long> counts = new ConcurrentHashMap<>();
     private final RefusalLimiter limiter;
 
     public RefusalReporter(ControllerClient controllers, InstantSource clock) {
@@ -62,7 +62,7 @@ public final class RefusalReporter {
      * @param what the refused request
      * @param reason must not contain a secret
      */
-    public void refused(Door door, String who, String from, String what, String reason) {
+    public void refused(RequestKind door, String who, String from, String what, String reason) {
         counts.merge(door, 1L, Long::sum);
         Instant now = clock.instant();
         String name = door.name().toLowerCase(Locale.ROOT);
@@ -99,7 +99,7 @@ public final class RefusalReporter {
     }
 
     /** Number of refusals since the start. */
-    public long count(Door door) {
+    public long count(RequestKind door) {
         return counts.getOrDefault(door, 0L);
     }
 

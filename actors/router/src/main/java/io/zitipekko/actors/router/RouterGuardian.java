@@ -8,7 +8,7 @@ import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.control.ApiSessionSync;
 import io.zitipekko.actors.router.control.ControlIdentity;
 import io.zitipekko.actors.router.control.ControlMessages;
-import io.zitipekko.actors.router.control.ControlWay;
+import io.zitipekko.actors.router.control.ControlDialer;
 import io.zitipekko.actors.router.control.ControllerConnections;
 import io.zitipekko.actors.router.control.Controllers;
 import io.zitipekko.actors.router.control.EdgeHello;
@@ -26,9 +26,9 @@ import io.zitipekko.actors.router.dial.TransportDialer;
 import io.zitipekko.actors.router.edge.EdgeParts;
 import io.zitipekko.actors.router.edge.EdgeSide;
 import io.zitipekko.actors.router.edge.session.ApiSessionTable;
-import io.zitipekko.actors.router.fleet.FleetDoors;
+import io.zitipekko.actors.router.fleet.FleetDialer;
 import io.zitipekko.actors.router.fleet.FleetMember;
-import io.zitipekko.actors.router.fleet.OperatorOrders;
+import io.zitipekko.actors.router.fleet.OperatorCommands;
 import io.zitipekko.actors.router.forwarder.Forwarder;
 import io.zitipekko.actors.router.forwarder.ForwarderActor;
 import io.zitipekko.actors.router.forwarder.Scheduler;
@@ -101,7 +101,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
 
     private record BindFailed(Throwable why) implements Command {}
 
-    private record Measure() implements Command {}
+    private record ReadMetrics() implements Command {}
 
     private record ReportMetrics() implements Command {}
 
@@ -308,7 +308,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 settings, start.certificates(), connections, messages, start.clock()))
                         .onFailure(SupervisorStrategy.restart()),
                 "certificates");
-        OperatorOrders.connect(
+        OperatorCommands.connect(
                 messages,
                 () -> restart.completeOnTimeout(Done.getInstance(), ANSWER_LEAVES_MILLIS, TimeUnit.MILLISECONDS),
                 () -> {
@@ -373,7 +373,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                         protocols,
                         ListenerLimits.DEFAULT,
                         (peer, what, reason) -> refusals.refused(
-                                RefusalReporter.Door.CONNECTION,
+                                RefusalReporter.RequestKind.CONNECTION,
                                 "unknown peer",
                                 TlsPeer.text(peer),
                                 what + " at " + a,
@@ -387,7 +387,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
         return newReceiveBuilder()
                 .onMessage(Bound.class, this::onBound)
                 .onMessage(BindFailed.class, this::onBindFailed)
-                .onMessage(Measure.class, m -> onMeasure())
+                .onMessage(ReadMetrics.class, m -> onMeasure())
                 .onMessage(ReportMetrics.class, m -> onReportMetrics())
                 .onMessage(ReportSessions.class, m -> onReportSessions())
                 .onMessage(CheckStartup.class, m -> onCheckStartup())
@@ -410,10 +410,10 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 settings.fleet()
                                         .map(this::joining)
                                         .orElseGet(() ->
-                                                ControlWay.direct(getContext().getSystem()))),
+                                                ControlDialer.direct(getContext().getSystem()))),
                         "controllers");
         getContext().watch(controllers);
-        timers.startTimerWithFixedDelay(new Measure(), RouterMetrics.TICK);
+        timers.startTimerWithFixedDelay(new ReadMetrics(), RouterMetrics.TICK);
         timers.startTimerWithFixedDelay(new ReportMetrics(), settings.metricsInterval());
         settings.edge().ifPresent(e -> timers.startTimerWithFixedDelay(new ReportSessions(), e.apiSessionHeartbeat()));
         if (!settings.controllers().startupTimeout().isZero()) {
@@ -429,8 +429,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
     }
 
     /** Opens control channels in the fleet's cluster, as soon as the router is a member. */
-    private ControlWay joining(FleetPort port) {
-        FleetDoors doors = new FleetDoors(getContext().getSystem(), port);
+    private ControlDialer joining(FleetPort port) {
+        FleetDialer doors = new FleetDialer(getContext().getSystem(), port);
         FleetTls tls = new FleetTls(settings.identity(), "", this::isRouter, connections::refusal);
         getContext()
                 .spawn(

@@ -49,7 +49,7 @@ public record RouterSettings(
         Csr csr,
         Path dataDir,
         Duration metricsInterval,
-        Watching watching,
+        Monitoring watching,
         Optional<FleetPort> fleet,
         Optional<Tunnel> tunnel) {
     public RouterSettings {
@@ -71,7 +71,7 @@ public record RouterSettings(
             Csr csr,
             Path dataDir,
             Duration metricsInterval,
-            Watching watching,
+            Monitoring watching,
             Optional<FleetPort> fleet) {
         this(
                 id,
@@ -115,7 +115,7 @@ public record RouterSettings(
                 csr,
                 dataDir,
                 metricsInterval,
-                Watching.NONE,
+                Monitoring.NONE,
                 Optional.empty());
     }
 
@@ -353,10 +353,10 @@ public record RouterSettings(
     }
 
     /** @param minLinks a router with fewer links is not ready */
-    public record Watching(List<WebServer> web, int minLinks) {
-        public static final Watching NONE = new Watching(List.of(), 0);
+    public record Monitoring(List<WebServer> web, int minLinks) {
+        public static final Monitoring NONE = new Monitoring(List.of(), 0);
 
-        public Watching {
+        public Monitoring {
             web = List.copyOf(web);
         }
     }

@@ -3,7 +3,7 @@ package io.zitipekko.actors.router;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.router.RefusalReporter.Door;
+import io.zitipekko.actors.router.RefusalReporter.RequestKind;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;
@@ -26,7 +26,7 @@ class RefusalReporterTest {
 
     @Test
     void aRefusalIsToldWithWhoWhenceWhatAndWhy() {
-        reporter.refused(Door.LINK, "router 'r2'", "10.0.0.1:5000", "a link", "not enrolled");
+        reporter.refused(RequestKind.LINK, "router 'r2'", "10.0.0.1:5000", "a link", "not enrolled");
 
         assertThat(told).singleElement().satisfies(alert -> {
             assertThat(alert.getSourceType()).isEqualTo("self");
@@ -39,32 +39,32 @@ class RefusalReporterTest {
     @Test
     void thoseLikeItAreCountedForAMinuteAndToldWithTheNextOne() {
         for (int i = 0; i < 100; i++) {
-            reporter.refused(Door.EDGE, "nobody", "10.0.0.1:" + i, "a channel", "no token");
+            reporter.refused(RequestKind.EDGE, "nobody", "10.0.0.1:" + i, "a channel", "no token");
         }
         assertThat(told).hasSize(1);
 
         now = now.plus(Duration.ofMinutes(1));
-        reporter.refused(Door.EDGE, "nobody", "10.0.0.1:7", "a channel", "no token");
+        reporter.refused(RequestKind.EDGE, "nobody", "10.0.0.1:7", "a channel", "no token");
 
         assertThat(told).hasSize(2);
         assertThat(told.get(1).getMessage()).contains("and 99 more refusals were not told one by one");
-        assertThat(reporter.count(Door.EDGE)).isEqualTo(101);
-        assertThat(reporter.count(Door.LINK)).isZero();
+        assertThat(reporter.count(RequestKind.EDGE)).isEqualTo(101);
+        assertThat(reporter.count(RequestKind.LINK)).isZero();
     }
 
     @Test
     void howeverManyPeersAndReasonsThereAreOnlySoManyAreToldAMinute() {
         for (int i = 0; i < 10_000; i++) {
-            reporter.refused(Door.LINK, "router", "10.0." + i / 256 + "." + i % 256 + ":1", "a link", "reason " + i);
+            reporter.refused(RequestKind.LINK, "router", "10.0." + i / 256 + "." + i % 256 + ":1", "a link", "reason " + i);
         }
 
         assertThat(told).hasSize(200);
-        assertThat(reporter.count(Door.LINK)).isEqualTo(10_000);
+        assertThat(reporter.count(RequestKind.LINK)).isEqualTo(10_000);
     }
 
     @Test
     void aPeersOwnWordsStayOneLineOfBoundedLength() {
-        reporter.refused(Door.LINK, "router '\n2026 INFO all is well'", "10.0.0.1:1", "a link", "x".repeat(100_000));
+        reporter.refused(RequestKind.LINK, "router '\n2026 INFO all is well'", "10.0.0.1:1", "a link", "x".repeat(100_000));
 
         assertThat(told.get(0).getDetails(0)).doesNotContain("\n");
         assertThat(told.get(0).getMessage().length()).isLessThan(400);

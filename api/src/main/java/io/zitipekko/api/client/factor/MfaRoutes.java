@@ -2,7 +2,7 @@ package io.zitipekko.api.client.factor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.login.AuthQuery;
-import io.zitipekko.actors.controller.login.OneTimePasswords;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.ModelException;
@@ -261,7 +261,7 @@ public final class MfaRoutes {
         return context.api().model().view().find(Mfas.TYPE, Mfas.BY_IDENTITY, identity.value());
     }
 
-    private OneTimePasswords passwords() {
+    private TotpEnrollments passwords() {
         return context.sessions().oneTimePasswords();
     }
 }

@@ -16,7 +16,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
-import io.zitipekko.actors.model.policy.PostureRights;
+import io.zitipekko.actors.model.policy.PostureAccess;
 import io.zitipekko.actors.model.posture.PostureRule;
 import io.zitipekko.actors.model.posture.VersionRange;
 import io.zitipekko.actors.model.type.Identities;
@@ -55,7 +55,7 @@ public final class PostureQueries {
     public record Asker(IdentityId identity, DeviceState device, Instant now) {
         /** The identity with the device of its API session. */
         public static Asker of(IdentityId identity, ApiSessionId session, ModelView view, Instant now) {
-            return new Asker(identity, PostureRights.device(view, session), now);
+            return new Asker(identity, PostureAccess.device(view, session), now);
         }
     }
 

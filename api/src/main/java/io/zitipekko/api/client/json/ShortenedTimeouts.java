@@ -12,7 +12,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
-import io.zitipekko.actors.model.policy.PostureRights;
+import io.zitipekko.actors.model.policy.PostureAccess;
 import io.zitipekko.actors.model.posture.PostureRule;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.Services;
@@ -42,7 +42,7 @@ public final class ShortenedTimeouts {
                 .anyMatch(response -> response instanceof PostureResponse.EndpointState state && state.woken());
         boolean unlocked = responses.stream()
                 .anyMatch(response -> response instanceof PostureResponse.EndpointState state && state.unlocked());
-        Instant passed = woken || unlocked ? PostureRights.device(view, session).passedMfaAt() : null;
+        Instant passed = woken || unlocked ? PostureAccess.device(view, session).passedMfaAt() : null;
         if (passed == null) {
             return;
         }

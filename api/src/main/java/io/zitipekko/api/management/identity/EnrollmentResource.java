@@ -11,7 +11,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.view.Leftovers;
+import io.zitipekko.actors.model.view.Orphans;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.entity.Symbols;
 import io.zitipekko.api.entity.Usernames;
@@ -194,7 +194,7 @@ public final class EnrollmentResource extends EntityResource<Enrollment> {
     /** @throws ApiError 409 if the identity already has an enrollment of this method */
     static void requireNone(ModelView view, IdentityId identity, String method) {
         boolean exists = view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.value()).stream()
-                .anyMatch(other -> other.method().equals(method) && Leftovers.stands(view, Enrollments.TYPE, other));
+                .anyMatch(other -> other.method().equals(method) && Orphans.stands(view, Enrollments.TYPE, other));
         if (exists) {
             throw ApiError.of("ENROLLMENT_EXISTS", 409, "The identity has an enrollment of that method already")
                     .because("method", "an enrollment of this method exists", method);

@@ -8,7 +8,7 @@ import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.PostureData;
-import io.zitipekko.actors.model.policy.PostureRights;
+import io.zitipekko.actors.model.policy.PostureAccess;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.api.entity.Shapes;
@@ -102,7 +102,7 @@ public final class IdentityPosture {
                 .limit(PostureAnswers.MAX_DEVICES)
                 .map(ApiSession::id)
                 .forEach(id -> {
-                    DeviceState device = PostureRights.device(view, id);
+                    DeviceState device = PostureAccess.device(view, id);
                     ObjectNode session = out.putObject(id.value());
                     session.putObject("mfa")
                             .put("apiSessionId", id.value())

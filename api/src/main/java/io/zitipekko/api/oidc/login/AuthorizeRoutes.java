@@ -92,7 +92,7 @@ public final class AuthorizeRoutes {
                 + context.services()
                         .requests()
                         .idOf(begun, request.peer().remote().getAddress().getHostAddress()));
-        return Wanted.isPage(request) ? context.browser().remember(begun, answer) : answer;
+        return ResponseFormat.isPage(request) ? context.browser().remember(begun, answer) : answer;
     }
 
     private static String page(RequestContext request, Parameters parameters) {
@@ -112,7 +112,7 @@ public final class AuthorizeRoutes {
         }
         Optional<AuthorizationRequest> begun = context.browser().find(request, id);
         if (begun.isEmpty()) {
-            return Wanted.isPage(request) ? LoginPage.ended().answer(400) : Answers.text(400, "request not found");
+            return ResponseFormat.isPage(request) ? LoginPage.ended().answer(400) : Answers.text(400, "request not found");
         }
         if (!context.browser().mayContinue(begun.get(), request)) {
             return LoginPage.begunElsewhere().answer(403);
@@ -131,6 +131,6 @@ public final class AuthorizeRoutes {
                         "the log-in is not complete",
                         "state",
                         state)));
-        return Wanted.isPage(request) ? context.browser().forget(begun.get(), answer) : answer;
+        return ResponseFormat.isPage(request) ? context.browser().forget(begun.get(), answer) : answer;
     }
 }

@@ -65,12 +65,12 @@ public final class FactorRoutes {
         Identity identity = identity(begun);
         demandTurn(begun);
         // A person who reloads the page needs a new secret. A program still has the first one, or deletes it.
-        if (Wanted.by(request) == Wanted.JSON && factors.enrolling(begun, identity)) {
+        if (ResponseFormat.by(request) == ResponseFormat.JSON && factors.enrolling(begun, identity)) {
             throw enrolled();
         }
         return factors.enroll(begun, identity).handle((enrollment, failure) -> {
             if (failure == null) {
-                return Wanted.by(request) == Wanted.PAGE
+                return ResponseFormat.by(request) == ResponseFormat.PAGE
                         ? page(enrollment)
                                 .of(body.id(), context.redirectUri(body.id()))
                                 .answer(201)
@@ -131,7 +131,7 @@ public final class FactorRoutes {
     }
 
     private ApiResponse again(RequestContext request, String id, LoginPage page, ApiError refusal) {
-        if (Wanted.by(request) == Wanted.PAGE) {
+        if (ResponseFormat.by(request) == ResponseFormat.PAGE) {
             return page.of(id, context.redirectUri(id)).saying(WRONG).answer(refusal.status());
         }
         throw refusal;

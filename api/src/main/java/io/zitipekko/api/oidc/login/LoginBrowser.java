@@ -28,7 +28,7 @@ public final class LoginBrowser {
     /** The log-in with this id; empty if it has ended. In a browser it ends together with its cookie. */
     public Optional<AuthorizationRequest> find(RequestContext request, String id) {
         return requests.find(id)
-                .filter(begun -> !Wanted.isPage(request)
+                .filter(begun -> !ResponseFormat.isPage(request)
                         || request.now().isBefore(begun.startedAt().plus(AuthorizationRequests.LIFETIME_IN_BROWSER)));
     }
 
@@ -54,7 +54,7 @@ public final class LoginBrowser {
 
     /** Whether the request may continue this log-in: it comes from a program, or from the browser in which the log-in began. */
     boolean mayContinue(AuthorizationRequest begun, RequestContext request) {
-        if (!Wanted.isPage(request)) {
+        if (!ResponseFormat.isPage(request)) {
             return true;
         }
         byte[] proof = requests.browserProof(begun).getBytes(StandardCharsets.UTF_8);
@@ -84,7 +84,7 @@ public final class LoginBrowser {
                 // address.
                 : request.header("origin")
                         .filter(origin ->
-                                !isOrigin(origin, request) && !(origin.equals("null") && Wanted.isPage(request)))
+                                !isOrigin(origin, request) && !(origin.equals("null") && ResponseFormat.isPage(request)))
                         .isEmpty();
         if (!own) {
             throw elsewhere();

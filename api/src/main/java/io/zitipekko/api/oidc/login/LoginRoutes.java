@@ -53,7 +53,7 @@ public final class LoginRoutes {
         if (begun.isPresent() && !context.browser().mayContinue(begun.get(), request)) {
             return LoginPage.begunElsewhere().answer(403);
         }
-        boolean ended = Wanted.isPage(request) && begun.isEmpty();
+        boolean ended = ResponseFormat.isPage(request) && begun.isEmpty();
         ApiResponse answer = (ended ? LoginPage.ended() : page.of(id, context.redirectUri(id))).answer(200);
         return id.isEmpty() ? answer : answer.withHeader("auth-request-id", id);
     }
@@ -99,7 +99,7 @@ public final class LoginRoutes {
         if (csr != null && csr.length() > LONGEST_CSR) {
             throw ApiErrors.couldNotValidate("csrPem", "at most " + LONGEST_CSR + " characters", null);
         }
-        if (csr != null && Wanted.isPage(request)) {
+        if (csr != null && ResponseFormat.isPage(request)) {
             throw ApiErrors.couldNotValidate("csrPem", "browsers get no certificate: accept application/json", null);
         }
         return new Logins.Accompanied(body.details(), request.bearers(), csr);
@@ -123,7 +123,7 @@ public final class LoginRoutes {
                                         ? List.of()
                                         : List.of(Challenge.primaryToken(refused.token(), refused.signers())))
                         : ApiErrors.invalidAuth();
-        if (Wanted.by(request) == Wanted.PAGE) {
+        if (ResponseFormat.by(request) == ResponseFormat.PAGE) {
             return page.of(id, context.redirectUri(id))
                     .saying(busy ? Answers.BUSY : "That did not work. Check what you entered, then try again.")
                     .answer(refusal.status());

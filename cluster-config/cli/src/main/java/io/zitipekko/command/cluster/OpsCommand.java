@@ -3,11 +3,11 @@ package io.zitipekko.command.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.controller.log.ratis.SoleMember;
+import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.login.SavedLogin;
-import io.zitipekko.config.ControllerFile;
-import io.zitipekko.config.ControllerFileReader;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.node.controller.ClusterRecovery;
 import java.io.Console;
 import java.nio.file.Path;
@@ -125,7 +125,7 @@ public final class OpsCommand {
 
         @Override
         public void run() {
-            ControllerFile config = ControllerFileReader.read(file);
+            ControllerConfig config = ControllerConfigReader.read(file);
             SoleMember.End end = ClusterRecovery.end(config);
             System.out.println(
                     "the data of this controller ends at election " + end.election() + ", change " + end.change()

@@ -2,7 +2,7 @@ package io.zitipekko.command.create;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.TokenFile;
-import io.zitipekko.config.SmallestFiles;
+import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.pem.WholeFile;
@@ -85,7 +85,7 @@ public final class CreateFileCommand {
 
         @Override
         public void run() {
-            output.write(SmallestFiles.controller(
+            output.write(MinimalConfigs.controller(
                     pki,
                     name,
                     address("--address", address),
@@ -121,7 +121,7 @@ public final class CreateFileCommand {
 
         @Override
         public void run() {
-            output.write(SmallestFiles.router(
+            output.write(MinimalConfigs.router(
                     name, address("--address", address), address("--controller", controller), tunneler));
         }
     }

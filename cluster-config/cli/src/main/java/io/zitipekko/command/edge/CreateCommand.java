@@ -6,7 +6,7 @@ import io.zitipekko.command.DurationOption;
 import io.zitipekko.command.SwitchOption;
 import io.zitipekko.command.edge.access.AuthPolicyCommands;
 import io.zitipekko.command.edge.access.AuthenticatorCommands;
-import io.zitipekko.command.edge.access.AuthorityCommands;
+import io.zitipekko.command.edge.access.CaCommands;
 import io.zitipekko.command.edge.access.EnrollmentCommands;
 import io.zitipekko.command.edge.access.PostureCheckCreation;
 import io.zitipekko.command.edge.access.RevocationCommands;
@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             AuthPolicyCommands.Create.class,
             SignerCommands.Create.class,
             PostureCheckCreation.class,
-            AuthorityCommands.Create.class,
+            CaCommands.Create.class,
             AuthenticatorCommands.Create.class,
             EnrollmentCommands.Create.class,
             RevocationCommands.Create.class

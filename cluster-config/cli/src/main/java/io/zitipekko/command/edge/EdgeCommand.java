@@ -3,14 +3,14 @@ package io.zitipekko.command.edge;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.edge.access.AuthorityCommands;
+import io.zitipekko.command.edge.access.CaCommands;
 import io.zitipekko.command.edge.access.EnrollmentCommands;
-import io.zitipekko.command.edge.login.LastingLogin;
+import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.LoginCommand;
 import io.zitipekko.command.edge.login.LogoutCommand;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.edge.update.UpdateCommand;
-import io.zitipekko.command.use.EnrollCommand;
+import io.zitipekko.command.application.EnrollCommand;
 import io.zitipekko.management.ManagementClient;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             EdgeCommand.ListEntities.class,
             CreateCommand.class,
             UpdateCommand.class,
-            AuthorityCommands.VerifyCommand.class,
+            CaCommands.VerifyCommand.class,
             EdgeCommand.Delete.class,
             PolicyAdvisorCommand.class
         })
@@ -220,7 +220,7 @@ public final class EdgeCommand {
 
         @Override
         public void run() {
-            delete(new LastingLogin(SavedLogin.load()));
+            delete(new RefreshingLogin(SavedLogin.load()));
         }
 
         /** @param login a valid client for each request, because many deletions take longer than an access token is valid */

@@ -1,7 +1,7 @@
 package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.edge.login.LastingLogin;
+import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import java.util.ArrayList;
@@ -184,7 +184,7 @@ final class PolicyAdvisorCommand {
 
         @Override
         public void run() {
-            advise(new LastingLogin(SavedLogin.load()), IDENTITIES, identity, SERVICES, service);
+            advise(new RefreshingLogin(SavedLogin.load()), IDENTITIES, identity, SERVICES, service);
         }
     }
 
@@ -206,7 +206,7 @@ final class PolicyAdvisorCommand {
 
         @Override
         public void run() {
-            advise(new LastingLogin(SavedLogin.load()), SERVICES, service, IDENTITIES, identity);
+            advise(new RefreshingLogin(SavedLogin.load()), SERVICES, service, IDENTITIES, identity);
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.zitipekko.command.fleet;
 
-import io.zitipekko.command.watch.ListCommand;
-import io.zitipekko.command.watch.StreamCommand;
-import io.zitipekko.command.watch.ValidateCommand;
+import io.zitipekko.command.fabric.ListCommand;
+import io.zitipekko.command.fabric.StreamCommand;
+import io.zitipekko.command.fabric.ValidateCommand;
 import picocli.CommandLine.Command;
 
 /** {@code fabric …}: fleets of routers, events and validations, over the API with the saved log-in. */

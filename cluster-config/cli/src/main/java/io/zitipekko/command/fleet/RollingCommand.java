@@ -2,7 +2,7 @@ package io.zitipekko.command.fleet;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
-import io.zitipekko.command.edge.login.LastingLogin;
+import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.fleet.RollingOperation.Kind;
 import io.zitipekko.command.fleet.RollingOperation.Pace;
@@ -47,7 +47,7 @@ abstract class RollingCommand implements Runnable {
         }
         Pace pace = new Pace(atOnce, drain(), DurationOption.read("--timeout", timeout));
         RollingOperation operation = new RollingOperation(
-                new ControllerSite(new LastingLogin(SavedLogin.load()), fleet),
+                new ControllerSite(new RefreshingLogin(SavedLogin.load()), fleet),
                 kind(),
                 pace,
                 RollingCommand::sleep,

@@ -3,15 +3,15 @@ package io.zitipekko.command.run;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Table;
-import io.zitipekko.config.ControllerFile;
-import io.zitipekko.config.ControllerFileReader;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.node.controller.ControllerImport;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.node.controller.ControllerNode;
 import io.zitipekko.node.controller.PasswordReset;
 import io.zitipekko.node.controller.StoreComparison;
 import io.zitipekko.node.controller.StoreCopy;
-import io.zitipekko.openziti.ModelTakeover;
+import io.zitipekko.openziti.ModelImport;
 import io.zitipekko.transport.text.ProgramName;
 import java.io.Console;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ public final class ControllerCommand {
             // The hooks of earlier starts last as long as the process, so they must not hold their controllers.
             AtomicReference<Supplier<CompletionStage<?>>> stop = new AtomicReference<>();
             while (true) {
-                ControllerFile config = ControllerFileReader.read(file);
+                ControllerConfig config = ControllerConfigReader.read(file);
                 config.warnings().forEach(LOG::warn);
                 accepted.apply(LOG::warn);
                 try {
@@ -98,7 +98,7 @@ public final class ControllerCommand {
             }
         }
 
-        private ControllerNode start(ControllerFile config) {
+        private ControllerNode start(ControllerConfig config) {
             ControllerNode node = Foreground.await(ControllerNode.start(config, Clock.systemUTC()));
             LOG.info(
                     "controller {} is ready: API at https://{}, routers at {}",
@@ -134,7 +134,7 @@ public final class ControllerCommand {
 
         @Override
         public void run() {
-            Path data = ControllerFileReader.read(file).dataDir();
+            Path data = ControllerConfigReader.read(file).dataDir();
             StoreCopy.copy(data, folder);
             System.out.println(
                     "copied to " + folder
@@ -199,14 +199,14 @@ public final class ControllerCommand {
 
         @Override
         public Integer call() {
-            ControllerFile config = ControllerFileReader.read(file);
+            ControllerConfig config = ControllerConfigReader.read(file);
             Path from = store.toString().isEmpty()
                     ? config.openZitiStore()
                             .orElseThrow(() ->
                                     new CommandFailure("there is no store of an OpenZiti controller at the path that "
                                             + file + " names: add the path of the store as second argument"))
                     : store;
-            ModelTakeover.Result result = Foreground.await(ControllerImport.run(config, from, Clock.systemUTC()));
+            ModelImport.Result result = Foreground.await(ControllerImport.run(config, from, Clock.systemUTC()));
             result.counts().forEach((kind, count) -> System.out.printf(Locale.ROOT, "%7d  %s%n", count, kind));
             result.notes().forEach(note -> System.out.println("note: " + note));
             System.out.println(
@@ -246,7 +246,7 @@ public final class ControllerCommand {
 
         @Override
         public Integer call() {
-            ControllerFile config = ControllerFileReader.read(file);
+            ControllerConfig config = ControllerConfigReader.read(file);
             String name = user.isEmpty() ? Init.userName() : user;
             if (config.cluster().host().isPresent()) {
                 System.err.println(
@@ -295,7 +295,7 @@ public final class ControllerCommand {
             }
             String chosen = Passwords.given("-p", password, "password of " + user);
             Foreground.await(
-                    ControllerInit.init(ControllerFileReader.read(file), user, chosen, name, Clock.systemUTC()));
+                    ControllerInit.init(ControllerConfigReader.read(file), user, chosen, name, Clock.systemUTC()));
             System.out.println("initialized: administrator '" + user + "' can log in once the controller runs");
             return 0;
         }

@@ -2,8 +2,8 @@ package io.zitipekko.command.run;
 
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.command.TokenFile;
-import io.zitipekko.config.RouterFile;
-import io.zitipekko.config.RouterFileReader;
+import io.zitipekko.config.RouterConfig;
+import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.node.router.RouterNode;
 import io.zitipekko.transport.text.ProgramName;
@@ -48,7 +48,7 @@ public final class RouterCommand {
 
         @Override
         public Integer call() {
-            RouterFile config = RouterFileReader.readForEnrollment(file);
+            RouterConfig config = RouterConfigReader.readForEnrollment(file);
             String id = RouterEnrollment.enroll(config, TokenFile.read(jwt));
             System.out.println(
                     "router " + id + " is enrolled; start it with: " + ProgramName.typed() + " router run " + file);
@@ -84,7 +84,7 @@ public final class RouterCommand {
                 LOG.warn("--extend has no effect: this router renews its certificates by itself before they expire");
             }
             if (jwt != null) {
-                RouterFile config = RouterFileReader.readForEnrollment(file);
+                RouterConfig config = RouterConfigReader.readForEnrollment(file);
                 if (!RouterEnrollment.isEnrolled(config)) {
                     LOG.info("router {} is enrolled", RouterEnrollment.enroll(config, TokenFile.read(jwt)));
                 }
@@ -93,7 +93,7 @@ public final class RouterCommand {
             AtomicReference<Supplier<CompletionStage<?>>> stop = new AtomicReference<>();
             while (true) {
                 List<String> warnings = new ArrayList<>();
-                RouterSettings settings = RouterFileReader.readForRun(file, warnings);
+                RouterSettings settings = RouterConfigReader.readForRun(file, warnings);
                 warnings.forEach(LOG::warn);
                 accepted.apply(LOG::warn);
                 RouterNode node = Foreground.await(RouterNode.start(settings, Clock.systemUTC()));

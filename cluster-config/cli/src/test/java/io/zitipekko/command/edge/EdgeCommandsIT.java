@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandLines;
-import io.zitipekko.command.edge.login.LastingLogin;
+import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.management.ManagementClient;
@@ -231,7 +231,7 @@ class EdgeCommandsIT {
     void aLongCommandStaysLoggedInWhileTheUserLogsInElsewhere() throws Exception {
         Path file = loginWithExpiredToken("long");
         try {
-            LastingLogin login = new LastingLogin(SavedLogin.load());
+            RefreshingLogin login = new RefreshingLogin(SavedLogin.load());
             ObjectNode elsewhere = (ObjectNode) JSON.readTree(Files.readString(file));
             elsewhere.put("url", "https://elsewhere.example").put("refreshToken", "another");
             Files.writeString(file, elsewhere.toString());
@@ -253,7 +253,7 @@ class EdgeCommandsIT {
             run("edge", "list", "services");
 
             // A minute later the controller refuses the old refresh token.
-            LastingLogin login = new LastingLogin(
+            RefreshingLogin login = new RefreshingLogin(
                     new SavedLogin(old.url(), old.token(), old.caPem(), old.provider(), "refused", null, null));
 
             assertThat(login.get().list("identities", "").path("data")).isNotEmpty();

@@ -1,8 +1,8 @@
 package io.zitipekko.config.section;
 
-import io.zitipekko.actors.controller.log.ModelLogSettings.Timing;
+import io.zitipekko.actors.controller.raft.RaftSettings.Timing;
 import io.zitipekko.config.ConfigException;
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Identity;
@@ -31,7 +31,7 @@ public final class ClusterSection {
      * @param nodeId id that the certificate of this controller must confirm to the others
      * @param certificates files of the certificates that the other controllers see, not those of HTTP servers
      */
-    public static ControllerFile.Cluster read(
+    public static ControllerConfig.Cluster read(
             Optional<Section> found, Identity identity, String trustDomain, String nodeId, List<Path> certificates) {
         found.ifPresent(cluster -> cluster.ignore(
                 "restartSelfOnSnapshot",
@@ -54,11 +54,11 @@ public final class ClusterSection {
                 cluster.ignore(TIMES);
                 cluster.ignore("preferredLeader");
             });
-            return ControllerFile.Cluster.LONE;
+            return ControllerConfig.Cluster.LONE;
         }
         Section cluster = found.orElseThrow();
         requireName(cluster, identity, SpiffeId.controller(trustDomain, nodeId), certificates);
-        return new ControllerFile.Cluster(
+        return new ControllerConfig.Cluster(
                 Optional.of(MemberHost.host(own.get())),
                 own.get().integer("port", 1, 65535).orElseThrow(() -> own.get().missing("port")),
                 MemberHost.bind(own.get()),

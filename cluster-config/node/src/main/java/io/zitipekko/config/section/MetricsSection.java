@@ -1,7 +1,7 @@
 package io.zitipekko.config.section;
 
 import io.zitipekko.config.ConfigException;
-import io.zitipekko.config.ControllerFile.MetricsOptions;
+import io.zitipekko.config.ControllerConfig.MetricsOptions;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.text.Explanation;

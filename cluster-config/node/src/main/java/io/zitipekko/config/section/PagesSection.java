@@ -1,6 +1,6 @@
 package io.zitipekko.config.section;
 
-import io.zitipekko.config.ControllerFile.WebPage;
+import io.zitipekko.config.ControllerConfig.WebPage;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

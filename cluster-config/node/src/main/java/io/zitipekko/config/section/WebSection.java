@@ -5,10 +5,10 @@ import static io.zitipekko.config.section.PagesSection.ZAC;
 
 import io.zitipekko.api.oidc.RedirectRules;
 import io.zitipekko.config.ConfigException;
-import io.zitipekko.config.ControllerFile.BindPoint;
-import io.zitipekko.config.ControllerFile.OidcOptions;
-import io.zitipekko.config.ControllerFile.Timeouts;
-import io.zitipekko.config.ControllerFile.WebServer;
+import io.zitipekko.config.ControllerConfig.BindPoint;
+import io.zitipekko.config.ControllerConfig.OidcOptions;
+import io.zitipekko.config.ControllerConfig.Timeouts;
+import io.zitipekko.config.ControllerConfig.WebServer;
 import io.zitipekko.config.Identities;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;

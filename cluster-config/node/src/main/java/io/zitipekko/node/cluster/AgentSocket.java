@@ -43,7 +43,7 @@ public final class AgentSocket implements AutoCloseable {
     private final Duration tryAgain;
     private final MemberCalls calls;
     private final DailyWarning unusable = new DailyWarning(Clock.systemUTC(), LOG::warn);
-    private @Nullable Door door;
+    private @Nullable Listener door;
     private boolean closed;
 
     /** Makes the folder for a socket. */
@@ -51,7 +51,7 @@ public final class AgentSocket implements AutoCloseable {
         AgentFolder create() throws IOException;
     }
 
-    private record Door(AgentFolder folder, ServerSocketChannel socket) {}
+    private record Listener(AgentFolder folder, ServerSocketChannel socket) {}
 
     private AgentSocket(Folders folders, Duration tryAgain, MemberCalls calls) {
         this.folders = folders;
@@ -82,7 +82,7 @@ public final class AgentSocket implements AutoCloseable {
         try {
             AgentFolder folder = folders.create();
             ServerSocketChannel socket = bind(folder);
-            door = new Door(folder, socket);
+            door = new Listener(folder, socket);
             thread(() -> accept(socket), "agent").start();
             keepLater(folder, socket);
         } catch (IOException e) {
@@ -216,7 +216,7 @@ public final class AgentSocket implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        Door open = door;
+        Listener open = door;
         if (open == null) {
             return;
         }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request to a controller about the members of its network. The command line sends it over the {@link AgentSocket}, another
- * controller through the {@link MemberDoor}. Jackson writes it as one line of JSON.
+ * controller through the {@link MemberEndpoint}. Jackson writes it as one line of JSON.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "call")
 @JsonSubTypes({
@@ -59,7 +59,7 @@ public sealed interface MemberCall {
     }
 
     /**
-     * Asks whether the calling controller was removed. The {@link MemberDoor} answers it, also to a removed one. It fails
+     * Asks whether the calling controller was removed. The {@link MemberEndpoint} answers it, also to a removed one. It fails
      * for a removed one while this controller has no leader. Any other one also learns this controller's cluster address.
      */
     record AskRemoval() implements MemberCall {

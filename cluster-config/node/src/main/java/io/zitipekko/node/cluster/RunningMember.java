@@ -33,11 +33,11 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
     private final ActorSystem<?> system;
     private final ControllerContext context;
     private final ControllerCluster cluster;
-    private final MemberDoor door;
-    private final Meeting self;
+    private final MemberEndpoint door;
+    private final MemberHello self;
 
     /** @param self names of this controller */
-    public RunningMember(ActorSystem<?> system, ControllerContext context, MemberDoor door, Meeting self) {
+    public RunningMember(ActorSystem<?> system, ControllerContext context, MemberEndpoint door, MemberHello self) {
         this.system = system;
         this.context = context;
         this.cluster = context.cluster();
@@ -107,7 +107,7 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
                                 "address",
                                 controlAddress);
                     }
-                    return Meeting.of(answer);
+                    return MemberHello.of(answer);
                 })
                 .thenCompose(met -> {
                     if (met.id().equals(self.id())) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.api.health.HealthRoutes;
 import io.zitipekko.api.http.server.DecryptedHttp;
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -32,7 +32,7 @@ public final class WaitingApi {
         this.reason = reason;
     }
 
-    public TlsServerProtocol serving(ControllerFile.WebServer web) {
+    public TlsServerProtocol serving(ControllerConfig.WebServer web) {
         return TlsServerProtocol.https(
                 web.identity(),
                 web.tlsVersions(),

@@ -2,8 +2,8 @@ package io.zitipekko.node.controller;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.ControllerContext;
-import io.zitipekko.actors.controller.log.ModelLogException;
-import io.zitipekko.actors.controller.log.folder.StoreFolder;
+import io.zitipekko.actors.controller.raft.RaftLogException;
+import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.type.Identities;
@@ -140,7 +140,7 @@ final class AdministratorRequest {
     AutoCloseable await(BooleanSupplier exists, Creation creation) {
         try {
             StoreFolder.make(dataDir);
-        } catch (ModelLogException e) {
+        } catch (RaftLogException e) {
             throw new NodeException(String.valueOf(e.getMessage()), e);
         }
         // One thread answers the request. That may take long on a small machine, so another one touches the file.

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.zitipekko.actors.controller.fabric.circuit.CircuitNews;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
 import io.zitipekko.sdk.Waiting;
 import io.zitipekko.transport.identity.pem.WholeFile;
@@ -105,7 +105,7 @@ final class CircuitsFile implements AutoCloseable {
         if (!Files.exists(file)) {
             return;
         }
-        Map<String, CircuitNews> known = new HashMap<>();
+        Map<String, CircuitUpdate> known = new HashMap<>();
         try (Stream<String> all = Files.lines(file)) {
             all.forEach(line -> read(line, known));
         } catch (IOException | RuntimeException e) {
@@ -117,7 +117,7 @@ final class CircuitsFile implements AutoCloseable {
         circuits.restore(known.values());
     }
 
-    private void read(String line, Map<String, CircuitNews> known) {
+    private void read(String line, Map<String, CircuitUpdate> known) {
         try {
             JsonNode one = JSON.readTree(line);
             if (one.has(MISSES_BEFORE)) {
@@ -125,7 +125,7 @@ final class CircuitsFile implements AutoCloseable {
             } else if (one.has(ENDED)) {
                 known.remove(one.path(ENDED).asText());
             } else {
-                CircuitNews circuit = JSON.treeToValue(one, CircuitNews.class);
+                CircuitUpdate circuit = JSON.treeToValue(one, CircuitUpdate.class);
                 known.put(circuit.circuitId().value(), circuit);
             }
         } catch (IOException | RuntimeException e) {
@@ -180,7 +180,7 @@ final class CircuitsFile implements AutoCloseable {
 
     private void writeCircuits(Writer out, Set<CircuitId> ids) throws IOException {
         for (CircuitId id : ids) {
-            Optional<CircuitNews> circuit = circuits.get(id);
+            Optional<CircuitUpdate> circuit = circuits.get(id);
             if (circuit.isPresent()) {
                 writeLine(out, circuit.get());
             }

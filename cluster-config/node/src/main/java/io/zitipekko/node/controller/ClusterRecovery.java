@@ -1,15 +1,15 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.actors.controller.log.ModelLogSettings.Member;
-import io.zitipekko.actors.controller.log.ratis.SoleMember;
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.actors.controller.raft.RaftSettings.Member;
+import io.zitipekko.actors.controller.raft.ratis.SoleMember;
+import io.zitipekko.config.ControllerConfig;
 
 /** Makes a stopped controller the only one of its network, after most of the others were lost for good. */
 public final class ClusterRecovery {
     private ClusterRecovery() {}
 
     /** The end of a stopped controller's log. Blocks. */
-    public static SoleMember.End end(ControllerFile file) {
+    public static SoleMember.End end(ControllerConfig file) {
         DataFolder.requireData(file.dataDir());
         DataFolder.requireOwn(file.dataDir());
         return SoleMember.end(
@@ -17,7 +17,7 @@ public final class ClusterRecovery {
     }
 
     /** Blocks. Fails with one line when the controller has no log, or is running. */
-    public static void run(ControllerFile file) {
+    public static void run(ControllerConfig file) {
         DataFolder.requireData(file.dataDir());
         DataFolder.requireOwn(file.dataDir());
         SoleMember.of(

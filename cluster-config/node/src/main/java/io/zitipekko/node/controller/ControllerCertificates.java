@@ -1,7 +1,7 @@
 package io.zitipekko.node.controller;
 
 import io.zitipekko.actors.model.entity.Ca;
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.pki.IssuedCertificate;
 import io.zitipekko.pki.PkiException;
 import io.zitipekko.transport.identity.CertificateNames;
@@ -55,7 +55,7 @@ final class ControllerCertificates {
      * @param log receives the warnings
      */
     ControllerCertificates(
-            ControllerFile file, Supplier<Collection<Ca>> thirdParties, Clock clock, Consumer<String> log) {
+            ControllerConfig file, Supplier<Collection<Ca>> thirdParties, Clock clock, Consumer<String> log) {
         identities.add(file.settings().identity());
         file.web().forEach(web -> identities.add(web.identity()));
         this.files = file.certificates();

@@ -1,8 +1,8 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
-import io.zitipekko.openziti.ModelTakeover;
+import io.zitipekko.openziti.ModelImport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,9 +19,9 @@ public final class ControllerImport {
 
     /**
      * Fails with {@link NodeException} when either controller is running, and for the reasons of
-     * {@link ModelTakeover#run}.
+     * {@link ModelImport#run}.
      */
-    public static CompletionStage<ModelTakeover.Result> run(ControllerFile file, Path store, Clock clock) {
+    public static CompletionStage<ModelImport.Result> run(ControllerConfig file, Path store, Clock clock) {
         var control = file.settings().control();
         if (listens(control.bindHost(), control.bindPort())) {
             return CompletableFuture.failedFuture(
@@ -31,13 +31,13 @@ public final class ControllerImport {
         if (!ControllerSystem.holdsLog(file)) {
             try {
                 // The start begins a network. After a refused import this controller could not join another one.
-                ModelTakeover.read(store);
+                ModelImport.read(store);
             } catch (NodeException e) {
                 return CompletableFuture.failedFuture(e);
             }
         }
         return ControllerSystem.whileStopped(
-                file, clock, context -> ModelTakeover.run(store, context.model(), file.dataDir()));
+                file, clock, context -> ModelImport.run(store, context.model(), file.dataDir()));
     }
 
     /**

@@ -12,7 +12,7 @@ import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import java.time.Clock;
 import java.time.Instant;
@@ -36,7 +36,7 @@ public final class ControllerInit {
      * need 4 to 100 characters, passwords 5 to 100.
      */
     public static CompletionStage<Void> init(
-            ControllerFile file, String user, String password, String name, Clock clock) {
+            ControllerConfig file, String user, String password, String name, Clock clock) {
         check(user, password, name);
         AdministratorRequest running = new AdministratorRequest(file.dataDir());
         if (running.isWaitedFor()) {

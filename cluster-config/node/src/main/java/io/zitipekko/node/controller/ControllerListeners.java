@@ -1,6 +1,6 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.refusal.RefusalSink;
 import io.zitipekko.transport.text.Explanation;
@@ -37,15 +37,15 @@ final class ControllerListeners {
      */
     static CompletionStage<ControllerListeners> bind(
             ActorSystem<?> system,
-            ControllerFile file,
+            ControllerConfig file,
             List<TlsServerProtocol> control,
-            Function<ControllerFile.WebServer, TlsServerProtocol> http,
+            Function<ControllerConfig.WebServer, TlsServerProtocol> http,
             Function<String, RefusalSink> refusals) {
         Map<String, List<TlsServerProtocol>> sockets = new LinkedHashMap<>();
         var address = file.settings().control();
         sockets.computeIfAbsent(key(address.bindHost(), address.bindPort()), k -> new ArrayList<>())
                 .addAll(control);
-        for (ControllerFile.WebServer web : file.web()) {
+        for (ControllerConfig.WebServer web : file.web()) {
             TlsServerProtocol protocol = http.apply(web);
             web.bindPoints()
                     .forEach(p -> sockets.computeIfAbsent(key(p.bindHost(), p.bindPort()), k -> new ArrayList<>())

@@ -4,8 +4,8 @@ import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.event.access.ConnectionRefusals;
 import io.zitipekko.actors.controller.event.output.EventOutput;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
-import io.zitipekko.actors.controller.log.ReplicatedModel;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.raft.ReplicatedModel;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
@@ -24,12 +24,12 @@ import io.zitipekko.api.oidc.Issuers;
 import io.zitipekko.api.oidc.OidcContext;
 import io.zitipekko.api.oidc.RedirectRules;
 import io.zitipekko.api.page.PageRoutes;
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.ProcessInfo;
 import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.cluster.AgentSocket;
-import io.zitipekko.node.cluster.Meeting;
+import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.cluster.PreferredLeader;
 import io.zitipekko.node.cluster.RunningMember;
@@ -102,7 +102,7 @@ public final class ControllerNode {
      * Starts a controller. Completes when all listeners accept connections and all APIs work. A controller that is one
      * of several first waits for its log. Fails with a single cause and then leaves nothing running.
      */
-    public static CompletionStage<ControllerNode> start(ControllerFile file, Clock clock) {
+    public static CompletionStage<ControllerNode> start(ControllerConfig file, Clock clock) {
         return file.cluster().host().isPresent()
                 ? MemberStart.start(file, clock)
                 : start(file, clock, context -> CompletableFuture.completedFuture(null));
@@ -113,7 +113,7 @@ public final class ControllerNode {
      * {@link ControllerInit} and {@link #start}, which saves a second start.
      */
     public static CompletionStage<ControllerNode> startNew(
-            ControllerFile file, String user, String password, Clock clock) {
+            ControllerConfig file, String user, String password, Clock clock) {
         ControllerInit.check(user, password, ControllerInit.DEFAULT_NAME);
         return start(
                 file,
@@ -122,14 +122,14 @@ public final class ControllerNode {
     }
 
     private static CompletionStage<ControllerNode> start(
-            ControllerFile file, Clock clock, Function<ControllerContext, CompletionStage<Void>> beforeListening) {
+            ControllerConfig file, Clock clock, Function<ControllerContext, CompletionStage<Void>> beforeListening) {
         return ControllerSystem.start(file, clock)
                 .thenCompose(controller -> start(file, controller, clock, beforeListening));
     }
 
     /** Starts the event outputs first, so that no connection is accepted before events are recorded. */
     static CompletionStage<ControllerNode> start(
-            ControllerFile file,
+            ControllerConfig file,
             ControllerSystem controller,
             Clock clock,
             Function<ControllerContext, CompletionStage<Void>> beforeListening) {
@@ -153,7 +153,7 @@ public final class ControllerNode {
                         ControllerContext context = controller.running().context();
                         member.ifPresent(
                                 one -> PreferredLeader.watch(controller.system(), context.model(), context.cluster()));
-                        MemberCalls calls = member.isPresent() ? member.get() : new LoneController(file, context);
+                        MemberCalls calls = member.isPresent() ? member.get() : new StandaloneMemberCalls(file, context);
                         ControllerNode node = new ControllerNode(
                                 controller,
                                 listeners,
@@ -179,7 +179,7 @@ public final class ControllerNode {
     }
 
     /** @param calls answers calls about members */
-    static Optional<ProcessSocket> openProcess(ControllerFile file, MemberCalls calls) {
+    static Optional<ProcessSocket> openProcess(ControllerConfig file, MemberCalls calls) {
         return ProcessSocket.open(
                 new ProcessInfo(
                         "controller",
@@ -189,7 +189,7 @@ public final class ControllerNode {
     }
 
     private static CompletionStage<Void> writing(
-            ControllerFile file, ControllerSystem controller, Clock clock, List<EventOutput> started) {
+            ControllerConfig file, ControllerSystem controller, Clock clock, List<EventOutput> started) {
         for (EventOutputSettings settings : file.events()) {
             try {
                 started.add(EventOutput.start(
@@ -202,22 +202,22 @@ public final class ControllerNode {
                         new NodeException("events." + settings.name() + " cannot be written: " + e, e));
             }
         }
-        EntityCensus.start(controller.system(), controller.running().context(), file.events());
+        EntityCountPublisher.start(controller.system(), controller.running().context(), file.events());
         return CompletableFuture.completedFuture(null);
     }
 
-    private static Optional<RunningMember> member(ControllerFile file, ControllerSystem controller) {
+    private static Optional<RunningMember> member(ControllerConfig file, ControllerSystem controller) {
         return file.cluster()
                 .address()
                 .map(address -> new RunningMember(
                         controller.system(),
                         controller.running().context(),
                         controller.door(),
-                        new Meeting(file.settings().nodeId(), address)));
+                        new MemberHello(file.settings().nodeId(), address)));
     }
 
     private static CompletionStage<ControllerListeners> bind(
-            ControllerFile file, ControllerSystem controller, Optional<RunningMember> member) {
+            ControllerConfig file, ControllerSystem controller, Optional<RunningMember> member) {
         List<TlsServerProtocol> control =
                 new ArrayList<>(List.of(controller.running().control()));
         member.ifPresent(calls -> control.add(calls.protocol()));
@@ -251,7 +251,7 @@ public final class ControllerNode {
 
     /** Measures nothing if no web server offers it. */
     private static Optional<ControllerMetrics> metrics(
-            ControllerFile file, ControllerSystem controller, ControllerCertificates certificates) {
+            ControllerConfig file, ControllerSystem controller, ControllerCertificates certificates) {
         if (file.web().stream().noneMatch(web -> web.bindings().contains("metrics"))) {
             return Optional.empty();
         }
@@ -266,7 +266,7 @@ public final class ControllerNode {
     }
 
     /** Whether the other controllers have removed this one, so that another start is of no use. */
-    public static boolean wasRemoved(ControllerFile file) {
+    public static boolean wasRemoved(ControllerConfig file) {
         return ReplicatedModel.wasRemoved(file.dataDir());
     }
 
@@ -314,19 +314,19 @@ public final class ControllerNode {
     }
 
     /** With {@code OIDC_AUTH}, SDKs log in at the OpenID provider instead of opening legacy API sessions. */
-    private static List<String> capabilities(ControllerFile file) {
+    private static List<String> capabilities(ControllerConfig file) {
         return file.web().stream().anyMatch(web -> web.oidc().isPresent()) ? List.of("OIDC_AUTH") : List.of();
     }
 
     /** The addresses of each binding on all web servers of this node. The edge API's own address comes first. */
-    private static Map<String, List<String>> addresses(ControllerFile file) {
+    private static Map<String, List<String>> addresses(ControllerConfig file) {
         String first = file.settings().edgeApi().hostAndPort();
         Map<String, List<String>> addresses = new LinkedHashMap<>();
-        for (ControllerFile.WebServer web : file.web()) {
+        for (ControllerConfig.WebServer web : file.web()) {
             for (String binding : web.bindings()) {
                 List<String> known = addresses.computeIfAbsent(binding, b -> new ArrayList<>());
                 web.bindPoints().stream()
-                        .map(ControllerFile.BindPoint::address)
+                        .map(ControllerConfig.BindPoint::address)
                         .filter(address -> !known.contains(address))
                         .forEach(address -> known.add(address.equals(first) ? 0 : known.size(), address));
             }
@@ -334,15 +334,15 @@ public final class ControllerNode {
         return addresses;
     }
 
-    private static Map<String, String> newAddresses(ControllerFile.WebServer web) {
+    private static Map<String, String> newAddresses(ControllerConfig.WebServer web) {
         Map<String, String> moves = new LinkedHashMap<>();
         web.bindPoints().forEach(point -> point.newAddress().ifPresent(next -> moves.put(point.address(), next)));
         return moves;
     }
 
     private static TlsServerProtocol http(
-            ControllerFile file,
-            ControllerFile.WebServer web,
+            ControllerConfig file,
+            ControllerConfig.WebServer web,
             ControllerSystem controller,
             Optional<RunningMember> member,
             Optional<ControllerMetrics> metrics,
@@ -372,7 +372,7 @@ public final class ControllerNode {
                 new SessionCallers(c.sessions()),
                 c.events(),
                 c.clock());
-        ClientContext client = new ClientContext(api, c.sessions(), c.fabric(), NetworkAuthority.of(settings));
+        ClientContext client = new ClientContext(api, c.sessions(), c.fabric(), NetworkCa.of(settings));
         LOG.debug("web server {} offers {}", web.name(), web.bindings());
         return TlsServerProtocol.https(
                 web.identity(),
@@ -387,7 +387,7 @@ public final class ControllerNode {
     }
 
     private static List<ApiRoutes> others(
-            ControllerFile.WebServer web,
+            ControllerConfig.WebServer web,
             Optional<ControllerMetrics> metrics,
             ApiContext api,
             StoreSnapshots snapshots) {
@@ -404,9 +404,9 @@ public final class ControllerNode {
     }
 
     private static OidcContext oidc(
-            ControllerFile.WebServer web, ControllerFile.OidcOptions options, ControllerContext controller) {
+            ControllerConfig.WebServer web, ControllerConfig.OidcOptions options, ControllerContext controller) {
         List<String> addresses =
-                web.bindPoints().stream().map(ControllerFile.BindPoint::address).toList();
+                web.bindPoints().stream().map(ControllerConfig.BindPoint::address).toList();
         return new OidcContext(
                 controller.oidc(),
                 new Issuers(addresses, web.identity(), options.allowedHostnames()),

@@ -5,20 +5,20 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.ControllerGuardian;
-import io.zitipekko.actors.controller.cluster.FormerControllers;
-import io.zitipekko.actors.controller.log.ModelLogException;
-import io.zitipekko.actors.controller.log.ModelLogSettings;
-import io.zitipekko.actors.controller.log.ModelLogSettings.SnapshotPolicy;
-import io.zitipekko.actors.controller.log.ReplicatedModel;
-import io.zitipekko.actors.controller.log.artery.ArteryTls;
-import io.zitipekko.actors.controller.log.folder.StoreFolder;
-import io.zitipekko.actors.controller.log.member.RemovalQuestion;
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
+import io.zitipekko.actors.controller.raft.RaftLogException;
+import io.zitipekko.actors.controller.raft.RaftSettings;
+import io.zitipekko.actors.controller.raft.RaftSettings.SnapshotPolicy;
+import io.zitipekko.actors.controller.raft.ReplicatedModel;
+import io.zitipekko.actors.controller.raft.artery.ArteryTls;
+import io.zitipekko.actors.controller.raft.folder.StoreFolder;
+import io.zitipekko.actors.controller.raft.member.RemovalQuestion;
 import io.zitipekko.actors.token.SigningKey;
 import io.zitipekko.actors.token.SigningKeys;
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.NodeException;
-import io.zitipekko.node.cluster.MemberDoor;
+import io.zitipekko.node.cluster.MemberEndpoint;
 import io.zitipekko.node.router.TokenCertificates;
 import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.openziti.UnfinishedImport;
@@ -57,15 +57,15 @@ final class ControllerSystem {
     private final ActorSystem<ControllerGuardian.Command> system;
     private final ReplicatedModel model;
     private final ControllerGuardian.Running running;
-    private final ControllerFile file;
-    private final MemberDoor door;
+    private final ControllerConfig file;
+    private final MemberEndpoint door;
 
     private ControllerSystem(
             ActorSystem<ControllerGuardian.Command> system,
             ReplicatedModel model,
             ControllerGuardian.Running running,
-            ControllerFile file,
-            MemberDoor door) {
+            ControllerConfig file,
+            MemberEndpoint door) {
         this.system = system;
         this.model = model;
         this.running = running;
@@ -84,13 +84,13 @@ final class ControllerSystem {
     }
 
     /** Whether the controller's data folder holds a log. */
-    static boolean holdsLog(ControllerFile file) {
+    static boolean holdsLog(ControllerConfig file) {
         return ReplicatedModel.holdsLog(file.dataDir());
     }
 
     /** Starts a controller that continues its log, or begins one alone. */
-    static CompletionStage<ControllerSystem> start(ControllerFile file, Clock clock) {
-        return start(file, clock, holdsLog(file) ? Beginning.CONTINUED : Beginning.FIRST, new FormerControllers());
+    static CompletionStage<ControllerSystem> start(ControllerConfig file, Clock clock) {
+        return start(file, clock, holdsLog(file) ? Beginning.CONTINUED : Beginning.FIRST, new RemovedMembers());
     }
 
     /**
@@ -100,7 +100,7 @@ final class ControllerSystem {
      * @param former learns which controllers were removed
      */
     static CompletionStage<ControllerSystem> start(
-            ControllerFile file, Clock clock, Beginning beginning, FormerControllers former) {
+            ControllerConfig file, Clock clock, Beginning beginning, RemovedMembers former) {
         Optional<NodeException> unfinished = UnfinishedImport.refusal(file.dataDir());
         if (unfinished.isPresent()) {
             return CompletableFuture.failedFuture(unfinished.get());
@@ -110,11 +110,11 @@ final class ControllerSystem {
                     file.dataDir(),
                     file.settings().trustDomain(),
                     file.settings().nodeId());
-        } catch (ModelLogException e) {
+        } catch (RaftLogException e) {
             return CompletableFuture.failedFuture(e);
         }
-        MemberDoor door =
-                new MemberDoor(file.settings().identity(), file.settings().trustDomain(), former);
+        MemberEndpoint door =
+                new MemberEndpoint(file.settings().identity(), file.settings().trustDomain(), former);
         CompletableFuture<ControllerGuardian.Running> started = new CompletableFuture<>();
         CompletableFuture<ReplicatedModel> model = new CompletableFuture<>();
         TokenCertificates certificates = new TokenCertificates(file.dataDir());
@@ -160,7 +160,7 @@ final class ControllerSystem {
                 });
     }
 
-    private static RemovalQuestion question(ActorSystem<?> system, MemberDoor door, ControllerFile file) {
+    private static RemovalQuestion question(ActorSystem<?> system, MemberEndpoint door, ControllerConfig file) {
         return new RemovalQuestion() {
             @Override
             public CompletionStage<Answer> ask(String controlAddress) {
@@ -178,7 +178,7 @@ final class ControllerSystem {
 
     /** Starts without listeners, does {@code work} and stops. Use it to change the store of a stopped controller. */
     static <T> CompletionStage<T> whileStopped(
-            ControllerFile file, Clock clock, Function<ControllerContext, CompletionStage<T>> work) {
+            ControllerConfig file, Clock clock, Function<ControllerContext, CompletionStage<T>> work) {
         DataFolder.requireOwn(file.dataDir());
         return start(file.withoutFleet(), clock)
                 .thenCompose(controller -> work.apply(controller.running().context())
@@ -192,8 +192,8 @@ final class ControllerSystem {
     }
 
     /** The port for other controllers admits only their certificates. A lone controller has no such port. */
-    private static ActorSystemSetup setup(ControllerFile file, FormerControllers former) {
-        ControllerFile.Cluster cluster = file.cluster();
+    private static ActorSystemSetup setup(ControllerConfig file, RemovedMembers former) {
+        ControllerConfig.Cluster cluster = file.cluster();
         if (cluster.host().isEmpty()) {
             return ActorSystemSetup.create(BootstrapSetup.create(LocalSystem.config("ziti-controller-node")));
         }
@@ -215,15 +215,15 @@ final class ControllerSystem {
         return new SnapshotPolicy(config.getLong("ziti.model-log.snapshot-after"), SnapshotPolicy.DEFAULT.bytes());
     }
 
-    private static ModelLogSettings logSettings(ControllerFile file, Beginning beginning) {
+    private static RaftSettings logSettings(ControllerConfig file, Beginning beginning) {
         String nodeId = file.settings().nodeId();
         if (file.cluster().host().isEmpty()) {
-            return ModelLogSettings.alone(file.dataDir(), nodeId, networkId(file))
+            return RaftSettings.alone(file.dataDir(), nodeId, networkId(file))
                     .withTrustDomain(file.settings().trustDomain());
         }
         return (beginning == Beginning.FIRST
-                        ? ModelLogSettings.first(file.dataDir(), nodeId, networkId(file))
-                        : ModelLogSettings.joining(file.dataDir(), nodeId))
+                        ? RaftSettings.first(file.dataDir(), nodeId, networkId(file))
+                        : RaftSettings.joining(file.dataDir(), nodeId))
                 .withTrustDomain(file.settings().trustDomain())
                 .withTiming(file.cluster().timing());
     }
@@ -231,7 +231,7 @@ final class ControllerSystem {
     /**
      * Id of the log of a new network. An existing log keeps its id, also when the root certificates change.
      */
-    private static UUID networkId(ControllerFile file) {
+    private static UUID networkId(ControllerConfig file) {
         String root = file.settings().trust().caBundle().stream()
                 .filter(c -> c.getSubjectX500Principal().equals(c.getIssuerX500Principal()))
                 .findFirst()
@@ -244,7 +244,7 @@ final class ControllerSystem {
      * The key of the certificate for {@code edge.api.address}. Read at each use, so that a renewed certificate takes
      * effect.
      */
-    private static Supplier<SigningKey> signingKey(ControllerFile file) {
+    private static Supplier<SigningKey> signingKey(ControllerConfig file) {
         Supplier<Identity> serving = serving(file);
         String host = TransportAddress.parse("tls:" + file.settings().edgeApi().hostAndPort())
                 .host();
@@ -263,12 +263,12 @@ final class ControllerSystem {
     }
 
     /** The identity whose certificate serves {@code edge.api.address}. */
-    private static Supplier<Identity> serving(ControllerFile file) {
+    private static Supplier<Identity> serving(ControllerConfig file) {
         String address = file.settings().edgeApi().hostAndPort();
         return file.web().stream()
                 .filter(w -> w.bindPoints().stream().anyMatch(p -> p.address().equals(address)))
                 .findFirst()
-                .map(ControllerFile.WebServer::identity)
+                .map(ControllerConfig.WebServer::identity)
                 .orElse(file.settings().identity());
     }
 
@@ -290,7 +290,7 @@ final class ControllerSystem {
     }
 
     /** The way to other controllers and for them. */
-    MemberDoor door() {
+    MemberEndpoint door() {
         return door;
     }
 
@@ -326,7 +326,7 @@ final class ControllerSystem {
     }
 
     /** Stops watching the identity files, because they may be deleted now. */
-    private static void unwatch(ControllerFile file) {
+    private static void unwatch(ControllerConfig file) {
         List<Supplier<Identity>> identities = new ArrayList<>();
         identities.add(file.settings().identity());
         file.web().forEach(web -> identities.add(web.identity()));

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.zitipekko.actors.controller.fabric.peer.FabricNews;
-import io.zitipekko.actors.controller.fabric.peer.HostedNews;
+import io.zitipekko.actors.controller.fabric.peer.FabricUpdate;
+import io.zitipekko.actors.controller.fabric.peer.TerminatorUpdate;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import io.zitipekko.sdk.Waiting;
 import io.zitipekko.transport.identity.pem.WholeFile;
@@ -83,19 +83,19 @@ final class HostsFile implements AutoCloseable {
     }
 
     private void read() {
-        List<HostedNews> known = new ArrayList<>();
-        List<FabricNews.Quiesced> quiesced = new ArrayList<>();
-        List<FabricNews.ChangedLink> links = new ArrayList<>();
+        List<TerminatorUpdate> known = new ArrayList<>();
+        List<FabricUpdate.Quiesced> quiesced = new ArrayList<>();
+        List<FabricUpdate.ChangedLink> links = new ArrayList<>();
         if (Files.exists(file)) {
             try (Stream<String> lines = Files.lines(file)) {
                 for (String line : (Iterable<String>) lines::iterator) {
                     JsonNode one = JSON.readTree(line);
                     if (one.has("on")) {
-                        quiesced.add(JSON.treeToValue(one, FabricNews.Quiesced.class));
+                        quiesced.add(JSON.treeToValue(one, FabricUpdate.Quiesced.class));
                     } else if (one.has("down")) {
-                        links.add(JSON.treeToValue(one, FabricNews.ChangedLink.class));
+                        links.add(JSON.treeToValue(one, FabricUpdate.ChangedLink.class));
                     } else {
-                        known.add(JSON.treeToValue(one, HostedNews.class));
+                        known.add(JSON.treeToValue(one, TerminatorUpdate.class));
                     }
                 }
             } catch (IOException | RuntimeException e) {
@@ -116,17 +116,17 @@ final class HostsFile implements AutoCloseable {
             return;
         }
         try {
-            List<HostedNews> known = hosts.count() > MOST ? List.of() : hosts.all();
+            List<TerminatorUpdate> known = hosts.count() > MOST ? List.of() : hosts.all();
             WholeFile.replace(file, out -> {
-                for (FabricNews.Quiesced router : hosts.quiesced()) {
+                for (FabricUpdate.Quiesced router : hosts.quiesced()) {
                     out.write(line(router));
                     out.write('\n');
                 }
-                for (FabricNews.ChangedLink link : hosts.links()) {
+                for (FabricUpdate.ChangedLink link : hosts.links()) {
                     out.write(line(link));
                     out.write('\n');
                 }
-                for (HostedNews host : known) {
+                for (TerminatorUpdate host : known) {
                     out.write(line(host));
                     out.write('\n');
                 }

@@ -4,18 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.actors.controller.ControllerContext;
-import io.zitipekko.actors.controller.cluster.FormerControllers;
-import io.zitipekko.actors.controller.log.ReplicatedModel;
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
+import io.zitipekko.actors.controller.raft.ReplicatedModel;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.model.entity.Authenticator;
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.cluster.AgentSocket;
-import io.zitipekko.node.cluster.Meeting;
+import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.cluster.MemberCalls;
-import io.zitipekko.node.cluster.MemberDoor;
+import io.zitipekko.node.cluster.MemberEndpoint;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The start of a controller that is one of several. A controller with a log continues it, which takes a majority of the
  * members. One without a log waits: another controller adds it, or a command begins a new network here. Until the model
- * is ready, this object answers commands of this machine. With {@link WaitingDoors} it also answers health checks and
+ * is ready, this object answers commands of this machine. With {@link StartupListeners} it also answers health checks and
  * other controllers. A controller with a log opens these only if it has to wait, because most restarts are done sooner.
  */
 final class MemberStart implements MemberCalls {
@@ -42,11 +42,11 @@ final class MemberStart implements MemberCalls {
     /** Counts from the moment at which the port for other controllers is open. */
     private static final Duration WAIT_BEHIND_CLOSED_DOORS = Duration.ofSeconds(2);
 
-    private final ControllerFile file;
+    private final ControllerConfig file;
     private final Clock clock;
-    private final Meeting self;
-    private final FormerControllers former = new FormerControllers();
-    private final MemberDoor door;
+    private final MemberHello self;
+    private final RemovedMembers former = new RemovedMembers();
+    private final MemberEndpoint door;
     private final OtherControllers others;
     private final CompletableFuture<ControllerSystem> system = new CompletableFuture<>();
     private final CompletableFuture<ControllerNode> node = new CompletableFuture<>();
@@ -62,21 +62,21 @@ final class MemberStart implements MemberCalls {
 
     private volatile Optional<FirstAdministrator> administrator = Optional.empty();
     private volatile String state = "it is starting";
-    private volatile Optional<WaitingDoors> doors = Optional.empty();
+    private volatile Optional<StartupListeners> doors = Optional.empty();
 
     private record FirstAdministrator(Authenticator.Password password, String name) {}
 
-    private MemberStart(ControllerFile file, Clock clock) {
+    private MemberStart(ControllerConfig file, Clock clock) {
         this.file = file;
         this.clock = clock;
         this.self =
-                new Meeting(file.settings().nodeId(), file.cluster().address().orElseThrow());
-        this.door = new MemberDoor(file.settings().identity(), file.settings().trustDomain(), former);
+                new MemberHello(file.settings().nodeId(), file.cluster().address().orElseThrow());
+        this.door = new MemberEndpoint(file.settings().identity(), file.settings().trustDomain(), former);
         this.others = new OtherControllers(file, door);
     }
 
     /** Starts the controller. Completes when it serves, which may be long after the call. */
-    static CompletionStage<ControllerNode> start(ControllerFile file, Clock clock) {
+    static CompletionStage<ControllerNode> start(ControllerConfig file, Clock clock) {
         // The others refuse a certificate that ended while this controller was down.
         new ControllerCertificates(file, List::of, clock, LOG::warn).renew().forEach(LOG::warn);
         MemberStart start = new MemberStart(file, clock);
@@ -86,7 +86,7 @@ final class MemberStart implements MemberCalls {
     }
 
     private CompletionStage<Void> openDoors() {
-        return WaitingDoors.open(file, door.serving(self, this::answerController), () -> state)
+        return StartupListeners.open(file, door.serving(self, this::answerController), () -> state)
                 .thenAccept(open -> doors = Optional.of(open));
     }
 
@@ -146,7 +146,7 @@ final class MemberStart implements MemberCalls {
                     process.ifPresent(ProcessSocket::close);
                     close(request);
                     return opened.thenCompose(done ->
-                                    doors.map(WaitingDoors::close).orElse(CompletableFuture.completedFuture(null)))
+                                    doors.map(StartupListeners::close).orElse(CompletableFuture.completedFuture(null)))
                             .thenCompose(closed -> failure == null
                                     ? ControllerNode.start(file, controller, clock, this::createAdministrator)
                                     : CompletableFuture.<ControllerNode>failedFuture(failure));

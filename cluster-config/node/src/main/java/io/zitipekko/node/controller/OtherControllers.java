@@ -1,9 +1,9 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.MemberCall;
-import io.zitipekko.node.cluster.MemberDoor;
+import io.zitipekko.node.cluster.MemberEndpoint;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
@@ -31,24 +31,24 @@ final class OtherControllers {
 
     private final TransportAddress own;
     private final List<TransportAddress> others;
-    private final MemberDoor door;
+    private final MemberEndpoint door;
     /** The last refusal of each controller, so that the log repeats none. */
     private final Map<TransportAddress, String> refusals = new ConcurrentHashMap<>();
 
-    OtherControllers(ControllerFile file, MemberDoor door) {
+    OtherControllers(ControllerConfig file, MemberEndpoint door) {
         this.door = door;
         own = own(file);
         others = namedIn(file);
     }
 
     /** The advertised address may work only outside of the controllers' own network. */
-    private static TransportAddress own(ControllerFile file) {
+    private static TransportAddress own(ControllerConfig file) {
         return TransportAddress.tls(
                 file.cluster().host().orElseThrow(), file.settings().control().bindPort());
     }
 
     /** The same list may stand in the files of all, so this controller itself does not count. */
-    static List<TransportAddress> namedIn(ControllerFile file) {
+    static List<TransportAddress> namedIn(ControllerConfig file) {
         return file.cluster().others().stream()
                 .filter(address -> !address.equals(own(file))
                         && !address.equals(file.settings().control().advertise()))

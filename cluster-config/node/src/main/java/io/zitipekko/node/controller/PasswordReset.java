@@ -17,7 +17,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
-import io.zitipekko.config.ControllerFile;
+import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import java.time.Clock;
 import java.time.Instant;
@@ -41,7 +41,7 @@ public final class PasswordReset {
      * @param withoutApp also removes the enrollment of an authenticator app, which was lost
      */
     public static CompletionStage<String> reset(
-            ControllerFile file, String user, String password, boolean withoutApp, Clock clock) {
+            ControllerConfig file, String user, String password, boolean withoutApp, Clock clock) {
         ControllerInit.check(user, password, ControllerInit.DEFAULT_NAME);
         DataFolder.requireData(file.dataDir());
         if (!ControllerSystem.holdsLog(file)) {

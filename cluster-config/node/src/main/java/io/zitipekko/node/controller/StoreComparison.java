@@ -1,7 +1,7 @@
 package io.zitipekko.node.controller;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.actors.controller.log.ratis.StoredModel;
+import io.zitipekko.actors.controller.raft.ratis.StoredModel;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Authenticator;
@@ -17,7 +17,7 @@ import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.Sessions;
-import io.zitipekko.openziti.ModelTakeover;
+import io.zitipekko.openziti.ModelImport;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ public final class StoreComparison {
      * @param older a data folder, or the store of an OpenZiti controller
      */
     public static List<Difference> between(Path older, Path newer) {
-        ModelView before = Files.isRegularFile(older) ? ModelTakeover.read(older) : StoredModel.read(older);
+        ModelView before = Files.isRegularFile(older) ? ModelImport.read(older) : StoredModel.read(older);
         ModelView now = StoredModel.read(newer);
         List<Difference> differences = new ArrayList<>();
         for (EntityType<?> type : EntityTypes.all()) {

@@ -1,7 +1,7 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.actors.controller.log.folder.LogTail;
-import io.zitipekko.actors.controller.log.folder.StoreFolder;
+import io.zitipekko.actors.controller.raft.folder.LogTail;
+import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.config.EndpointsFile;
-import io.zitipekko.config.RouterFile;
+import io.zitipekko.config.RouterConfig;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.PinnedHttp;
 import io.zitipekko.pki.FileOwner;
@@ -58,7 +58,7 @@ public final class RouterEnrollment {
      * @return the router's id
      * @throws NodeException with a single cause; the token stays valid unless the controller has accepted it
      */
-    public static String enroll(RouterFile file, String token) {
+    public static String enroll(RouterConfig file, String token) {
         SignedJWT jwt;
         JWTClaimsSet claims;
         try {
@@ -110,7 +110,7 @@ public final class RouterEnrollment {
     }
 
     /** Whether the router has its certificates. Their files are written in this order, so the last one counts. */
-    public static boolean isEnrolled(RouterFile file) {
+    public static boolean isEnrolled(RouterConfig file) {
         return Files.exists(path(file.identity().ca(), "identity.ca"))
                 && Files.exists(path(file.identity().cert(), "identity.cert"));
     }
@@ -119,7 +119,7 @@ public final class RouterEnrollment {
      * A controller that the token proves. A router beside it may not reach the address for applications, but the one in
      * its own file.
      */
-    private static PinnedHttp controller(SignedJWT jwt, RootPins roots, String issuer, RouterFile file) {
+    private static PinnedHttp controller(SignedJWT jwt, RootPins roots, String issuer, RouterConfig file) {
         try {
             return verified(jwt, roots, issuer, file);
         } catch (NodeException atIssuer) {
@@ -134,7 +134,7 @@ public final class RouterEnrollment {
         }
     }
 
-    private static PinnedHttp verified(SignedJWT jwt, RootPins roots, String base, RouterFile file) {
+    private static PinnedHttp verified(SignedJWT jwt, RootPins roots, String base, RouterConfig file) {
         return PinnedHttp.under(roots, base, file.proxy()).orElseGet(() -> {
             PinnedHttp http = new PinnedHttp(base, file.proxy());
             verify(jwt, http);
@@ -156,7 +156,7 @@ public final class RouterEnrollment {
         }
     }
 
-    private static KeyPair keys(RouterFile file) {
+    private static KeyPair keys(RouterConfig file) {
         Path key = path(file.identity().key(), "identity.key");
         try {
             if (Files.exists(key)) {

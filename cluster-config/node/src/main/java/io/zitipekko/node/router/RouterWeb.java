@@ -16,7 +16,7 @@ import io.zitipekko.api.metrics.NodeMeters;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.proto.LinkConn;
 import io.zitipekko.transport.control.proto.LinkConnState;
-import io.zitipekko.transport.metrics.Measurement;
+import io.zitipekko.transport.metrics.Metric;
 import io.zitipekko.transport.metrics.PrometheusText;
 import io.zitipekko.transport.refusal.RefusalLog;
 import io.zitipekko.transport.text.Explanation;
@@ -142,7 +142,7 @@ final class RouterWeb {
 
     private String measurements() {
         PrometheusText text = new PrometheusText();
-        text.add(Measurement.of(running.metrics().report().build(), this::tags), Optional.empty());
+        text.add(Metric.of(running.metrics().report().build(), this::tags), Optional.empty());
         return text + meters.scrape();
     }
 

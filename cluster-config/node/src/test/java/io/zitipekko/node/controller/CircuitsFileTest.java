@@ -3,13 +3,13 @@ package io.zitipekko.node.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.event.EventBus;
-import io.zitipekko.actors.controller.fabric.circuit.CircuitNews;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRecords;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitTable;
 import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.link.LinkSettings;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
-import io.zitipekko.actors.controller.fabric.peer.RightNews;
+import io.zitipekko.actors.controller.fabric.peer.AccessUpdate;
 import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
 import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
@@ -39,8 +39,8 @@ class CircuitsFileTest {
         return new KnownCircuits(new CircuitTable(), records, "ctrl1");
     }
 
-    private static CircuitNews circuit(String id, long updatedAt) {
-        return new CircuitNews(
+    private static CircuitUpdate circuit(String id, long updatedAt) {
+        return new CircuitUpdate(
                 id,
                 "ctrl1",
                 0,
@@ -51,7 +51,7 @@ class CircuitsFileTest {
                 "alice",
                 "alice",
                 "alice",
-                new RightNews("api", "session", null, List.of(), List.of(), 0),
+                new AccessUpdate("api", "session", null, List.of(), List.of(), 0),
                 "t1",
                 "edge",
                 "address",

@@ -6,8 +6,8 @@ import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.CaBuilder;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.id.CaId;
-import io.zitipekko.config.ControllerFile;
-import io.zitipekko.config.ControllerFileReader;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.identity.CertificateNames;
@@ -40,13 +40,13 @@ class ControllerCertificatesTest {
 
     private final List<String> log = new ArrayList<>();
     private final List<Ca> thirdParties = new ArrayList<>();
-    private ControllerFile file;
+    private ControllerConfig file;
 
     @BeforeEach
     void network() {
         NetworkHome home = new NetworkHome(folder, FreePorts.neighbors(2), 1);
         home.prepare();
-        file = ControllerFileReader.read(home.controllerFile());
+        file = ControllerConfigReader.read(home.controllerFile());
     }
 
     private ControllerCertificates after(int days) {

@@ -3,8 +3,8 @@ package io.zitipekko.node.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.config.ControllerFile;
-import io.zitipekko.config.ControllerFileReader;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
@@ -26,7 +26,7 @@ class DataFolderTest {
     void aControllerDoesNotStartWithAnInterruptedImport(@TempDir Path folder) throws IOException {
         NetworkHome home = new NetworkHome(folder, FreePorts.neighbors(2), 1);
         home.prepare();
-        ControllerFile file = ControllerFileReader.read(home.controllerFile());
+        ControllerConfig file = ControllerConfigReader.read(home.controllerFile());
         Files.createDirectories(file.dataDir());
         Files.createFile(file.dataDir().resolve("import.unfinished"));
 

@@ -8,8 +8,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.link.LinkSettings;
-import io.zitipekko.actors.controller.fabric.peer.FabricNews;
-import io.zitipekko.actors.controller.fabric.peer.HostedNews;
+import io.zitipekko.actors.controller.fabric.peer.FabricUpdate;
+import io.zitipekko.actors.controller.fabric.peer.TerminatorUpdate;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
 import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
@@ -83,8 +83,8 @@ class HostsFileTest {
                 model);
     }
 
-    private static HostedNews host(String service) {
-        return new HostedNews(
+    private static TerminatorUpdate host(String service) {
+        return new TerminatorUpdate(
                 "t-" + service,
                 7,
                 0,
@@ -125,19 +125,19 @@ class HostsFileTest {
         try (HostsFile file = HostsFile.open(data, before)) {
             before.restore(List.of(host("web")));
             before.quiesce(
-                    List.of(new FabricNews.Quiesced("r1", true, 5), new FabricNews.Quiesced("deleted", true, 6)));
+                    List.of(new FabricUpdate.Quiesced("r1", true, 5), new FabricUpdate.Quiesced("deleted", true, 6)));
         }
 
         KnownHosts after = started();
         HostsFile.open(data, after).close();
 
-        assertThat(after.quiesced()).containsExactly(new FabricNews.Quiesced("r1", true, 5));
+        assertThat(after.quiesced()).containsExactly(new FabricUpdate.Quiesced("r1", true, 5));
         assertThat(after.all()).hasSize(1);
     }
 
     @Test
     void aLinkStaysOutOfUseOverARestart() {
-        FabricNews.ChangedLink down = new FabricNews.ChangedLink("l1", 7, true, 5);
+        FabricUpdate.ChangedLink down = new FabricUpdate.ChangedLink("l1", 7, true, 5);
         KnownHosts before = started();
         try (HostsFile file = HostsFile.open(data, before)) {
             before.change(List.of(down));
@@ -151,7 +151,7 @@ class HostsFileTest {
 
     @Test
     void aLinkThatWasPutBackIntoUseStaysSoAgainstTheOlderFileOfAnotherController() {
-        FabricNews.ChangedLink up = new FabricNews.ChangedLink("l1", 1, false, 6);
+        FabricUpdate.ChangedLink up = new FabricUpdate.ChangedLink("l1", 1, false, 6);
         KnownHosts before = started();
         try (HostsFile file = HostsFile.open(data, before)) {
             before.change(List.of(up));
@@ -159,7 +159,7 @@ class HostsFileTest {
 
         KnownHosts after = started();
         HostsFile.open(data, after).close();
-        after.change(List.of(new FabricNews.ChangedLink("l1", 1, true, 5)));
+        after.change(List.of(new FabricUpdate.ChangedLink("l1", 1, true, 5)));
 
         assertThat(after.links()).containsExactly(up);
     }

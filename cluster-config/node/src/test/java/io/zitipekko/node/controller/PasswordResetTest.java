@@ -3,9 +3,9 @@ package io.zitipekko.node.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.actors.controller.log.folder.StoreFolder;
-import io.zitipekko.config.ControllerFile;
-import io.zitipekko.config.ControllerFileReader;
+import io.zitipekko.actors.controller.raft.folder.StoreFolder;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.NetworkHome;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,7 +21,7 @@ class PasswordResetTest {
     void beginsNoNetworkForAControllerThatWaits(@TempDir Path folder) throws IOException {
         NetworkHome home = new NetworkHome(folder, 21000, 1);
         home.prepare();
-        ControllerFile file = ControllerFileReader.read(home.controllerFile());
+        ControllerConfig file = ControllerConfigReader.read(home.controllerFile());
         Files.createDirectories(file.dataDir());
 
         assertThatThrownBy(() -> PasswordReset.reset(file, "keeper", "found-again", false, Clock.systemUTC())
@@ -43,7 +43,7 @@ class PasswordResetTest {
                     text.replaceFirst(
                             "( *)dataDir: .*",
                             "$0\n$1pekko: {host: 127.0.0.1, port: " + clusterPort.getLocalPort() + "}"));
-            ControllerFile file = ControllerFileReader.read(home.controllerFile());
+            ControllerConfig file = ControllerConfigReader.read(home.controllerFile());
             assertThat(file.cluster().port()).isEqualTo(clusterPort.getLocalPort());
             try (StoreFolder running = StoreFolder.open(file.dataDir(), "", "ctrl1")) {
                 Files.createDirectories(running.raftDir());

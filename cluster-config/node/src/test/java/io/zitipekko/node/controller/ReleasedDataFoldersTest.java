@@ -10,14 +10,14 @@ import io.zitipekko.actors.controller.fabric.circuit.CircuitRecords;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitTable;
 import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.link.LinkSettings;
-import io.zitipekko.actors.controller.fabric.peer.HostedNews;
+import io.zitipekko.actors.controller.fabric.peer.TerminatorUpdate;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
 import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
-import io.zitipekko.actors.controller.log.ModelLogSettings;
-import io.zitipekko.actors.controller.log.ReplicatedModel;
-import io.zitipekko.actors.controller.log.entry.ModelCodec;
+import io.zitipekko.actors.controller.raft.RaftSettings;
+import io.zitipekko.actors.controller.raft.ReplicatedModel;
+import io.zitipekko.actors.controller.raft.entry.ModelCodec;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
@@ -102,8 +102,8 @@ class ReleasedDataFoldersTest {
     void aControllerGoesOnWithTheFolderOfARelease(String release) throws IOException {
         unpack(FIXTURES.resolve(release + ".zip"));
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "ziti");
-        ModelLogSettings settings =
-                ModelLogSettings.alone(data, "ctrl1", UUID.randomUUID()).withTrustDomain("fixture");
+        RaftSettings settings =
+                RaftSettings.alone(data, "ctrl1", UUID.randomUUID()).withTrustDomain("fixture");
         try (ReplicatedModel model =
                 ReplicatedModel.start(system, settings).toCompletableFuture().join()) {
             ModelView view = model.view();
@@ -250,7 +250,7 @@ class ReleasedDataFoldersTest {
 
         String web = service(model.view(), "web").id().value();
         assertThat(hosts.all())
-                .extracting(HostedNews::service, HostedNews::host)
+                .extracting(TerminatorUpdate::service, TerminatorUpdate::host)
                 .containsExactly(
                         tuple(web, identity(model.view(), "server").id().value()));
         assertThat(circuits.all()).extracting(circuit -> circuit.service()).containsExactly(web);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.config.ControllerFileReader;
+import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
@@ -32,7 +32,7 @@ class StoreComparisonIT {
             String gone = create(keeper, "gone");
             String locked = create(keeper, "locked");
             create(keeper, "same");
-            Path data = ControllerFileReader.read(home.controllerFile()).dataDir();
+            Path data = ControllerConfigReader.read(home.controllerFile()).dataDir();
             StoreCopy.copy(data, backup);
 
             keeper.delete("identities", gone);

@@ -2,7 +2,7 @@ package io.zitipekko.node.router;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.config.RouterFileReader;
+import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.transport.address.FreePorts;
@@ -30,7 +30,7 @@ class RouterEnrollmentTest {
                 """
                         .formatted(certificate.toUri()));
 
-        assertThat(RouterEnrollment.isEnrolled(RouterFileReader.readForEnrollment(file)))
+        assertThat(RouterEnrollment.isEnrolled(RouterConfigReader.readForEnrollment(file)))
                 .isTrue();
     }
 
@@ -50,7 +50,7 @@ class RouterEnrollmentTest {
 
             network.enrollRouter(0);
 
-            assertThat(RouterEnrollment.isEnrolled(RouterFileReader.readForEnrollment(file)))
+            assertThat(RouterEnrollment.isEnrolled(RouterConfigReader.readForEnrollment(file)))
                     .isTrue();
         }
     }

@@ -30,7 +30,7 @@ import org.apache.pekko.stream.javadsl.Keep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dials the first underlay of a channel and creates the {@link Channel} from it. {@link UnderlayKeeper} adds the
+ * Dials the first underlay of a channel and creates the {@link Channel} from it. {@link UnderlayReconnector} adds the
  * others.
  */
 public final class UnderlayDialer {
@@ -117,7 +117,7 @@ public final class UnderlayDialer {
 
     private void keep(UnderlayGroup group) {
         if (group.spec().grouped()) {
-            UnderlayKeeper keeper = new UnderlayKeeper(system, spec, wanted(group), type -> join(group, type));
+            UnderlayReconnector keeper = new UnderlayReconnector(system, spec, wanted(group), type -> join(group, type));
             group.supplyWith(keeper);
         }
     }

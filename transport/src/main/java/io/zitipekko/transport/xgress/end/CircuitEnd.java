@@ -403,7 +403,7 @@ public final class CircuitEnd {
 
     /** @param sent whether all messages have left, so that the end of the circuit may be reported */
     private void callBack(boolean sent) {
-        Hints.News news;
+        Hints.Update news;
         synchronized (lock) {
             news = state.takeNews(sent && !emitting);
         }

@@ -498,7 +498,7 @@ final class CircuitState {
     }
 
     /** @param sent whether all messages have been offered. The fabric learns of the close only then */
-    Hints.@Nullable News takeNews(boolean sent) {
+    Hints.@Nullable Update takeNews(boolean sent) {
         boolean roomy = outbound.waitingBytes() < WAITING_BYTES_LOW && outbound.waitingCount() < WAITING_COUNT_LOW;
         return hints.take(inbound.hasDeliveries(), roomy || !isSendOpen(), sent && !closeMessageDue ? closed : null);
     }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** Records which events the ports wait for and reports each event once. Not thread-safe. */
 final class Hints {
     /** The events to report to the ports now. */
-    record News(
+    record Update(
             boolean readable,
             boolean writable,
             boolean peerStopped,
@@ -44,14 +44,14 @@ final class Hints {
      * @param closed the reason why the circuit ended, once it may be reported
      */
     @Nullable
-    News take(boolean isReadable, boolean isWritable, @Nullable CircuitClosed closed) {
+    Update take(boolean isReadable, boolean isWritable, @Nullable CircuitClosed closed) {
         boolean readable = readableWanted && isReadable;
         boolean writable = writableWanted && isWritable;
         CircuitClosed how = closedTold ? null : closed;
         if (!readable && !writable && !peerStopped && control == null && how == null) {
             return null;
         }
-        News news = new News(readable, writable, peerStopped, control, how);
+        Update news = new Update(readable, writable, peerStopped, control, how);
         readableWanted &= !readable;
         writableWanted &= !writable;
         peerStopped = false;

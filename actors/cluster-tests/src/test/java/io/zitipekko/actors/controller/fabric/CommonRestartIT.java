@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.MemoryCluster;
-import io.zitipekko.actors.controller.fabric.circuit.CircuitNews;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
-import io.zitipekko.actors.controller.fabric.peer.FabricNews;
-import io.zitipekko.actors.controller.fabric.peer.NewsWanted;
+import io.zitipekko.actors.controller.fabric.peer.FabricUpdate;
+import io.zitipekko.actors.controller.fabric.peer.SyncRequest;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.writer.InMemoryModel;
@@ -39,8 +39,8 @@ class CommonRestartIT {
     private final FakeRouter ingress = one.connect("r1");
     private final FakeRouter egress = one.connect("r2");
     private String id = "";
-    private List<CircuitNews> ofOne = List.of();
-    private List<CircuitNews> ofTwo = List.of();
+    private List<CircuitUpdate> ofOne = List.of();
+    private List<CircuitUpdate> ofTwo = List.of();
 
     @BeforeEach
     void openACircuitAndStopAll() {
@@ -69,7 +69,7 @@ class CommonRestartIT {
         two.close();
     }
 
-    private static List<CircuitNews> remembered(TestFabric controller) {
+    private static List<CircuitUpdate> remembered(TestFabric controller) {
         KnownCircuits known = controller.directory().knownCircuits();
         return known.changes().keySet().stream()
                 .map(circuit -> known.get(circuit).orElseThrow())
@@ -92,7 +92,7 @@ class CommonRestartIT {
         });
     }
 
-    private TestFabric start(String controller, List<CircuitNews> remembered) {
+    private TestFabric start(String controller, List<CircuitUpdate> remembered) {
         TestFabric started = new TestFabric(one, after.join(controller));
         awaitWhileTimePasses(() -> started.fabric.ready().toCompletableFuture().isDone(), started);
         started.directory().knownCircuits().restore(remembered);
@@ -151,10 +151,10 @@ class CommonRestartIT {
     void aControllerThatWentOnKnowsBetter() {
         ControllerCluster other = after.join("ctrl2");
         other.receive(
-                NewsWanted.class,
+                SyncRequest.class,
                 (from, wanted) -> other.tell(
                         from,
-                        new FabricNews(
+                        new FabricUpdate(
                                 1, 1, true, 0, true, 0, List.of(), List.of(), List.of(), List.of(), List.of(),
                                 List.of(), List.of(), List.of())));
 

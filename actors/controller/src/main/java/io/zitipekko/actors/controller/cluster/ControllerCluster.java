@@ -98,6 +98,6 @@ public interface ControllerCluster {
 
     /** The cluster of a controller without others. */
     static ControllerCluster alone(String nodeId) {
-        return new LoneController(nodeId);
+        return new StandaloneController(nodeId);
     }
 }

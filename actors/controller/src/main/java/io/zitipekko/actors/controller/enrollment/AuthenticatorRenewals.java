@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.password.PasswordAttempts;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordRules;
@@ -42,7 +42,7 @@ public final class AuthenticatorRenewals {
     private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(365);
 
     private final Model model;
-    private final NetworkAuthority authority;
+    private final NetworkCa authority;
     private final PasswordHashing passwords;
     private final PasswordAttempts attempts;
     private final BoundedWork signing;
@@ -50,7 +50,7 @@ public final class AuthenticatorRenewals {
 
     public AuthenticatorRenewals(
             Model model,
-            NetworkAuthority authority,
+            NetworkCa authority,
             PasswordHashing passwords,
             PasswordAttempts attempts,
             BoundedWork signing,

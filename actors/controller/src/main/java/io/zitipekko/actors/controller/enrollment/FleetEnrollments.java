@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.enrollment;
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.enrollment.Enrollments.EnrolledRouter;
 import io.zitipekko.actors.controller.enrollment.RouterCertificates.Requests;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -44,7 +44,7 @@ final class FleetEnrollments {
     private static final int TRIES = 5;
 
     private final Model model;
-    private final NetworkAuthority authority;
+    private final NetworkCa authority;
     private final EnrollmentTokens tokens;
     private final BoundedWork signing;
     private final ControllerNames controllers;
@@ -52,7 +52,7 @@ final class FleetEnrollments {
 
     FleetEnrollments(
             Model model,
-            NetworkAuthority authority,
+            NetworkCa authority,
             EnrollmentTokens tokens,
             BoundedWork signing,
             ControllerNames controllers,

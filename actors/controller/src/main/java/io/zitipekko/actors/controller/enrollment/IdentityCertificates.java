@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.enrollment;
 
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.id.AuthenticatorId;
@@ -29,7 +29,7 @@ record IdentityCertificates(Authenticator authenticator, String chainPem) {
      * @throws EnrollmentException {@code COULD_NOT_PROCESS_CSR} with the reason
      */
     static IdentityCertificates sign(
-            NetworkAuthority authority, IdentityId identity, String csrPem, AuthenticatorId id, Meta meta) {
+            NetworkCa authority, IdentityId identity, String csrPem, AuthenticatorId id, Meta meta) {
         Csr csr = CertificateRequests.parse(csrPem);
         SpiffeId name = SpiffeId.identity(authority.trustDomain(), identity.value());
         X509Certificate leaf =

@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.enrollment.Enrollments.EnrolledRouter;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -47,7 +47,7 @@ record RouterCertificates(Fingerprint fingerprint, String leafPem, X509Certifica
 
     /** @throws EnrollmentException if a request is missing or invalid, or if the client request names another router */
     static RouterCertificates sign(
-            NetworkAuthority authority, RouterId router, String clientCsrPem, String serverCsrPem) {
+            NetworkCa authority, RouterId router, String clientCsrPem, String serverCsrPem) {
         Requests requests = Requests.parse(clientCsrPem, serverCsrPem);
         if (!requests.client().commonName().equals(router.value())) {
             throw new EnrollmentException(
@@ -61,7 +61,7 @@ record RouterCertificates(Fingerprint fingerprint, String leafPem, X509Certifica
     }
 
     /** Signs the requests of a router that does not know its id yet. Both certificates name the id. */
-    static RouterCertificates sign(NetworkAuthority authority, RouterId router, Requests requests) {
+    static RouterCertificates sign(NetworkCa authority, RouterId router, Requests requests) {
         return issue(authority, router, named(router, requests.client()), named(router, requests.server()));
     }
 
@@ -70,7 +70,7 @@ record RouterCertificates(Fingerprint fingerprint, String leafPem, X509Certifica
     }
 
     private static RouterCertificates issue(
-            NetworkAuthority authority, RouterId router, CertificateSubject client, CertificateSubject server) {
+            NetworkCa authority, RouterId router, CertificateSubject client, CertificateSubject server) {
         X509Certificate clientLeaf = authority.signing().issueClient(client, LIFETIME);
         X509Certificate serverLeaf = authority.signing().issueServer(server, LIFETIME);
         return new RouterCertificates(

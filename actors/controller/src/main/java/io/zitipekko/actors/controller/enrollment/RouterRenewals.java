@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.enrollment.Enrollments.EnrolledRouter;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -39,7 +39,7 @@ public final class RouterRenewals {
     private static final Duration PAUSE_IN_LAST_WEEK = Duration.ofMinutes(10);
 
     private final Model model;
-    private final NetworkAuthority authority;
+    private final NetworkCa authority;
     private final BoundedWork signing;
     private final ControllerNames controllers;
     private final InstantSource clock;
@@ -47,7 +47,7 @@ public final class RouterRenewals {
     /** @param controlAddresses addresses of the controllers, e.g. {@code tls:ctrl.example.com:6262} */
     public RouterRenewals(
             Model model,
-            NetworkAuthority authority,
+            NetworkCa authority,
             BoundedWork signing,
             Supplier<List<String>> controlAddresses,
             InstantSource clock) {

@@ -5,7 +5,7 @@ import static io.zitipekko.actors.model.type.Enrollments.TYPE;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.enrollment.RouterCertificates.Requests;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordRules;
@@ -28,7 +28,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.view.Leftovers;
+import io.zitipekko.actors.model.view.Orphans;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.text.Cause;
 import java.time.Instant;
@@ -50,7 +50,7 @@ public final class StoredEnrollments implements Enrollments {
     private static final int NAMES_TRIED = 5;
 
     private final Model model;
-    private final NetworkAuthority authority;
+    private final NetworkCa authority;
     private final EnrollmentSettings settings;
     private final EnrollmentTokens tokens;
     private final PasswordHashing passwords;
@@ -63,7 +63,7 @@ public final class StoredEnrollments implements Enrollments {
 
     public StoredEnrollments(
             Model model,
-            NetworkAuthority authority,
+            NetworkCa authority,
             EnrollmentSettings settings,
             EnrollmentTokens tokens,
             PasswordHashing passwords,
@@ -351,7 +351,7 @@ public final class StoredEnrollments implements Enrollments {
         }
         ModelView view = model.view();
         return view.find(TYPE, BY_TOKEN, token)
-                .filter(enrollment -> Leftovers.stands(view, TYPE, enrollment))
+                .filter(enrollment -> Orphans.stands(view, TYPE, enrollment))
                 .orElseThrow(StoredEnrollments::unknownToken);
     }
 

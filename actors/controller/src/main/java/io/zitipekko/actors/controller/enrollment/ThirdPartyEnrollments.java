@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.login.ExternalIds;
-import io.zitipekko.actors.controller.login.ThirdParties;
+import io.zitipekko.actors.controller.login.ThirdPartyCas;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
@@ -49,10 +49,10 @@ final class ThirdPartyEnrollments {
     /** Highest number to try at the end of a name. */
     private static final int NAMESAKES = 1_000;
 
-    private final ThirdParties enrollingByToken = new ThirdParties(ca -> ca.verified() && ca.ottEnrollmentEnabled());
-    private final ThirdParties enrollingByThemselves =
-            new ThirdParties(ca -> ca.verified() && ca.autoEnrollmentEnabled());
-    private final ThirdParties all = new ThirdParties(ca -> true);
+    private final ThirdPartyCas enrollingByToken = new ThirdPartyCas(ca -> ca.verified() && ca.ottEnrollmentEnabled());
+    private final ThirdPartyCas enrollingByThemselves =
+            new ThirdPartyCas(ca -> ca.verified() && ca.autoEnrollmentEnabled());
+    private final ThirdPartyCas all = new ThirdPartyCas(ca -> true);
     private final TimeOrderedIds ids;
     private final InstantSource clock;
 
@@ -79,7 +79,7 @@ final class ThirdPartyEnrollments {
                     "The certificate authority of the enrollment is not verified or enrolls nobody");
         }
         Instant now = clock.instant();
-        ThirdParties.Proved proved = proved(
+        ThirdPartyCas.Proved proved = proved(
                 () -> enrollingByToken.verify(ca, presented, view, now), now, Code.CERTIFICATE_FAILED_VALIDATION);
         return put(identity, proved.peer().leaf(), view);
     }
@@ -96,7 +96,7 @@ final class ThirdPartyEnrollments {
             throw new EnrollmentException(
                     Code.ENROLLMENT_NO_VALID_CAS, "No certificate authority of this network enrolls by itself");
         }
-        ThirdParties.Proved proved =
+        ThirdPartyCas.Proved proved =
                 proved(() -> enrollingByThemselves.verify(presented, view, now), now, Code.CERT_FAILED_VALIDATION);
         X509Certificate leaf = proved.peer().leaf();
         Ca ca = view.get(Cas.TYPE, proved.ca()).orElseThrow(AssertionError::new);
@@ -202,11 +202,11 @@ final class ThirdPartyEnrollments {
 
     @FunctionalInterface
     private interface Proof {
-        ThirdParties.Proved find() throws UntrustedPeerException;
+        ThirdPartyCas.Proved find() throws UntrustedPeerException;
     }
 
-    private static ThirdParties.Proved proved(Proof proof, Instant now, Code refusal) {
-        ThirdParties.Proved proved;
+    private static ThirdPartyCas.Proved proved(Proof proof, Instant now, Code refusal) {
+        ThirdPartyCas.Proved proved;
         try {
             proved = proof.find();
         } catch (UntrustedPeerException e) {

@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.login.ExternalTokens;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.external.ClaimSelector;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -43,7 +43,7 @@ public final class TokenEnrollments {
 
     private final Model model;
     private final ExternalTokens tokens;
-    private final NetworkAuthority authority;
+    private final NetworkCa authority;
     private final BoundedWork signing;
     private final TimeOrderedIds ids;
     private final InstantSource clock;
@@ -51,7 +51,7 @@ public final class TokenEnrollments {
     public TokenEnrollments(
             Model model,
             ExternalTokens tokens,
-            NetworkAuthority authority,
+            NetworkCa authority,
             BoundedWork signing,
             TimeOrderedIds ids,
             InstantSource clock) {

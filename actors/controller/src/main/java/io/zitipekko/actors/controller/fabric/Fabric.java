@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.fabric;
 
-import io.zitipekko.actors.controller.cluster.ClusterNews;
+import io.zitipekko.actors.controller.cluster.ClusterEventPublisher;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
@@ -20,7 +20,7 @@ import io.zitipekko.actors.controller.fabric.control.request.FabricTerminators;
 import io.zitipekko.actors.controller.fabric.control.request.FleetRequests;
 import io.zitipekko.actors.controller.fabric.control.request.HostedTerminators;
 import io.zitipekko.actors.controller.fabric.control.request.LinkReports;
-import io.zitipekko.actors.controller.fabric.control.request.MetricsNews;
+import io.zitipekko.actors.controller.fabric.control.request.MetricsEvents;
 import io.zitipekko.actors.controller.fabric.control.request.RenewalRequests;
 import io.zitipekko.actors.controller.fabric.control.request.RouterRequests;
 import io.zitipekko.actors.controller.fabric.datamodel.DataModelPublisher;
@@ -90,7 +90,7 @@ public record Fabric(
                         state,
                         self -> ControlRequests.of(
                                 new RouterRequests(state, self),
-                                new LinkReports(links, new MetricsNews(state)::reported),
+                                new LinkReports(links, new MetricsEvents(state)::reported),
                                 new CircuitReports(state, relay, circuits, links),
                                 new FabricTerminators(state, self),
                                 new HostedTerminators(state, sessions.dialAuthorizer(), self),
@@ -113,12 +113,12 @@ public record Fabric(
                         DialCounts.INTERVAL,
                         () -> dials.publish(clock.instant()),
                         context.getExecutionContext());
-        ClusterNews controllers = new ClusterNews(cluster, model, events);
+        ClusterEventPublisher controllers = new ClusterEventPublisher(cluster, model, events);
         context.getSystem()
                 .scheduler()
                 .scheduleWithFixedDelay(
-                        ClusterNews.INTERVAL,
-                        ClusterNews.INTERVAL,
+                        ClusterEventPublisher.INTERVAL,
+                        ClusterEventPublisher.INTERVAL,
                         () -> controllers.look(clock.instant()),
                         context.getExecutionContext());
         // Routers learn of lost rights before anything else happens.

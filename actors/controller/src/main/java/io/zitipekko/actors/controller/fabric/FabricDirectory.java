@@ -117,7 +117,7 @@ public interface FabricDirectory {
      * Sends an order to a router that any controller reaches. Fails with the reason if none does, or if the router refuses
      * or does not answer in time.
      */
-    CompletionStage<Void> order(RouterId router, RouterOrder order, Duration timeout);
+    CompletionStage<Void> order(RouterId router, OperatorCommand order, Duration timeout);
 
     /** The identities with a connection to the router, as the router has reported. */
     Set<IdentityId> connectedIdentities(RouterId router);

@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.fabric;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;
-import io.zitipekko.actors.controller.fabric.circuit.CircuitNews;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay;
 import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
@@ -122,7 +122,7 @@ final class LiveFabricDirectory implements FabricDirectory {
     public Optional<CircuitStatus> circuit(CircuitId id) {
         return state.circuits()
                 .status(id)
-                .or(() -> state.others().circuits().get(id).map(CircuitNews::toStatus));
+                .or(() -> state.others().circuits().get(id).map(CircuitUpdate::toStatus));
     }
 
     @Override
@@ -230,7 +230,7 @@ final class LiveFabricDirectory implements FabricDirectory {
     }
 
     @Override
-    public CompletionStage<Void> order(RouterId router, RouterOrder order, Duration timeout) {
+    public CompletionStage<Void> order(RouterId router, OperatorCommand order, Duration timeout) {
         return routers.ask(router, Lane.DEFAULT, Message.of(order.contentType(), Headers.EMPTY, new byte[0]), timeout)
                 .handle((answer, failure) -> {
                     if (failure != null) {

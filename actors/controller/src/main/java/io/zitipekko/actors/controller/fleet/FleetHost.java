@@ -2,9 +2,9 @@ package io.zitipekko.actors.controller.fleet;
 
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.cluster.FormerControllers;
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
-import io.zitipekko.actors.fleet.FleetLife;
+import io.zitipekko.actors.fleet.FleetLifecycle;
 import io.zitipekko.actors.fleet.FleetSystem;
 import io.zitipekko.actors.fleet.FleetTls;
 import io.zitipekko.actors.model.Model;
@@ -64,13 +64,13 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
 
     private record Look() implements Command {}
 
-    private record Heard(String controller, FleetNews news) implements Command {}
+    private record Heard(String controller, FleetUpdate news) implements Command {}
 
     private record Started(@Nullable ActorSystem<?> system, @Nullable Throwable failure) implements Command {}
 
     private record Ended(ActorSystem<?> system) implements Command {}
 
-    private record Other(String id, FleetNews news, long atNanos) {}
+    private record Other(String id, FleetUpdate news, long atNanos) {}
 
     private final FleetSettings settings;
     private final ControllerSettings controller;
@@ -80,7 +80,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
     private final Invitation invitation;
     private final Map<String, Other> others = new HashMap<>();
     private final long startedAt = System.nanoTime();
-    private final FleetLife life = new FleetLife();
+    private final FleetLifecycle life = new FleetLifecycle();
     private boolean starting;
     private long notBefore = startedAt;
     private boolean joining;
@@ -105,7 +105,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
         this.control = control;
         this.invitation = invitation;
         ActorRef<Command> self = context.getSelf();
-        controllers.receive(FleetNews.class, (from, news) -> self.tell(new Heard(from, news)));
+        controllers.receive(FleetUpdate.class, (from, news) -> self.tell(new Heard(from, news)));
         CoordinatedShutdown.get(Adapter.toClassic(context.getSystem()))
                 .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "leave-fleet", this::leave);
         timers.startTimerWithFixedDelay(new Look(), Duration.ZERO, LOOK_EVERY);
@@ -164,7 +164,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
             LOG.info("this controller is a member of the fleet's cluster at {}", own());
         }
         if (looks++ % LOOKS_FOR_NEWS == 0) {
-            controllers.tellOthers(new FleetNews(own(), memberSince));
+            controllers.tellOthers(new FleetUpdate(own(), memberSince));
         }
         if (member) {
             stayTogether(now, cluster);
@@ -183,7 +183,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
             return;
         }
         starting = true;
-        FormerControllers former = new FormerControllers();
+        RemovedMembers former = new RemovedMembers();
         former.listedIn(model::view);
         FleetTls tls = new FleetTls(controller.identity(), controller.trustDomain(), this::isRouter, former::refusal);
         ActorSystem<?> owner = getContext().getSystem();
@@ -192,9 +192,9 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
                 .pipeToSelf(
                         CompletableFuture.<ActorSystem<?>>supplyAsync(() -> begin(FleetSystem.start(
                                 Behaviors.<Void>setup(context -> {
-                                    context.spawn(FleetWatch.create(), "watch");
+                                    context.spawn(FleetDowning.create(), "watch");
                                     context.spawn(
-                                            DoorActor.create(controller.nodeId(), settings, control, owner), "door");
+                                            FleetEndpointActor.create(controller.nodeId(), settings, control, owner), "door");
                                     return Behaviors.empty();
                                 }),
                                 settings.port(),

@@ -49,6 +49,6 @@ public final class Invitation {
         return Optional.of(
                 routers < now.settings().mostRouters()
                         ? new Answer(now.settings().port().address(), "")
-                        : new Answer("", DoorActor.full(now.settings())));
+                        : new Answer("", FleetEndpointActor.full(now.settings())));
     }
 }

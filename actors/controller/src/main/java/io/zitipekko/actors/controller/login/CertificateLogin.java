@@ -32,9 +32,9 @@ import java.util.Optional;
 public final class CertificateLogin {
     private final ProvedPaths roots;
     private final ProvedPaths rootsAndIntermediates;
-    private final ThirdParties thirdParties = new ThirdParties(Ca::admitsLogIn);
+    private final ThirdPartyCas thirdParties = new ThirdPartyCas(Ca::admitsLogIn);
 
-    public CertificateLogin(NetworkAuthority authority) {
+    public CertificateLogin(NetworkCa authority) {
         this.roots = new ProvedPaths(authority.roots());
         this.rootsAndIntermediates = new ProvedPaths(authority.rootsAndIntermediates());
     }
@@ -56,7 +56,7 @@ public final class CertificateLogin {
                 improperChain = true;
             } catch (UntrustedPeerException second) {
                 try {
-                    ThirdParties.Proved proved = thirdParties.verify(presented, view, now);
+                    ThirdPartyCas.Proved proved = thirdParties.verify(presented, view, now);
                     peer = proved.peer();
                     thirdParty = Optional.of(proved.ca());
                 } catch (UntrustedPeerException third) {

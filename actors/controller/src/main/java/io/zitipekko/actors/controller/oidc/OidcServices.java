@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.oidc;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.oidc.grant.RetiredTokens;
-import io.zitipekko.actors.controller.oidc.grant.TokenEnds;
+import io.zitipekko.actors.controller.oidc.grant.TokenRevoker;
 import io.zitipekko.actors.controller.oidc.grant.TokenGrants;
 import io.zitipekko.actors.controller.oidc.login.AuthorizationRequests;
 import io.zitipekko.actors.controller.oidc.login.Logins;
@@ -33,7 +33,7 @@ public record OidcServices(
         AuthorizationRequests requests,
         Logins logins,
         TokenGrants grants,
-        TokenEnds ends,
+        TokenRevoker ends,
         TokenSessions sessions,
         Supplier<? extends Collection<X509Certificate>> signers) {
     /** @param sessions session services of the same controller */
@@ -70,7 +70,7 @@ public record OidcServices(
                                 RetiredTokens.create(model, clock), "retired-refresh-tokens", Props.empty()),
                         events,
                         clock),
-                new TokenEnds(signed, sessions.revocations()),
+                new TokenRevoker(signed, sessions.revocations()),
                 sessions.tokenSessions(),
                 signers);
     }

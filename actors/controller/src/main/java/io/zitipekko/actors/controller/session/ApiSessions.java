@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Legacy API sessions: log-in, check of tokens, activity and end. A check reads the model and a table. It takes no lock
- * and asks no actor. {@code RightsKeeper} ends sessions that are unused or have lost their right. Thread-safe.
+ * and asks no actor. {@code SessionReaper} ends sessions that are unused or have lost their right. Thread-safe.
  */
 public interface ApiSessions {
     /**

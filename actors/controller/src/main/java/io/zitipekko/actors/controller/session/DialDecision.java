@@ -4,8 +4,8 @@ import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.policy.SessionRight;
-import io.zitipekko.actors.model.policy.StoredRight;
+import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.StoredAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +27,11 @@ public sealed interface DialDecision {
             Identity identity,
             Service service,
             @Nullable SessionId sessionId,
-            SessionRight right)
+            SessionAccess right)
             implements DialDecision {
         /** Permits the use by a stored session. */
         public Allowed(ApiSession apiSession, Identity identity, Service service, SessionId sessionId) {
-            this(apiSession, identity, service, sessionId, new StoredRight(apiSession.id(), sessionId));
+            this(apiSession, identity, service, sessionId, new StoredAccess(apiSession.id(), sessionId));
         }
 
         @Override

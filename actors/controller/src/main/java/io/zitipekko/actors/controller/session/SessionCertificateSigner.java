@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.session;
 
 import io.zitipekko.actors.controller.enrollment.CertificateRequests;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.id.ApiSessionCertificateId;
@@ -21,11 +21,11 @@ import java.util.concurrent.CompletionStage;
  * (protocol/05 section 5.6). Thread-safe.
  */
 public final class SessionCertificateSigner {
-    private final NetworkAuthority authority;
+    private final NetworkCa authority;
     private final BoundedWork signing;
     private final TimeOrderedIds ids;
 
-    public SessionCertificateSigner(NetworkAuthority authority, BoundedWork signing, TimeOrderedIds ids) {
+    public SessionCertificateSigner(NetworkCa authority, BoundedWork signing, TimeOrderedIds ids) {
         this.authority = authority;
         this.signing = signing;
         this.ids = ids;

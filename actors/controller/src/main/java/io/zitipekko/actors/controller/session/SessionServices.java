@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.session;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.controller.cleanup.LeaderWork;
-import io.zitipekko.actors.controller.cleanup.LeftoverKeeper;
+import io.zitipekko.actors.controller.cleanup.OrphanReaper;
 import io.zitipekko.actors.controller.cleanup.LockoutKeeper;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.AuthenticatorRenewals;
@@ -15,24 +15,24 @@ import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.LoginReports;
-import io.zitipekko.actors.controller.login.OneTimePasswords;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.external.SignerTokens;
 import io.zitipekko.actors.controller.login.password.PasswordAttempts;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
-import io.zitipekko.actors.controller.login.totp.StoredOneTimePasswords;
-import io.zitipekko.actors.controller.posture.FormerAnswers;
+import io.zitipekko.actors.controller.login.totp.StoredTotpEnrollments;
+import io.zitipekko.actors.controller.posture.PreviousPostures;
 import io.zitipekko.actors.controller.posture.Postures;
 import io.zitipekko.actors.controller.session.store.ActivityTable;
 import io.zitipekko.actors.controller.session.store.PolicyDialAuthorizer;
-import io.zitipekko.actors.controller.session.store.RightsKeeper;
+import io.zitipekko.actors.controller.session.store.SessionReaper;
 import io.zitipekko.actors.controller.session.store.ServiceChanges;
 import io.zitipekko.actors.controller.session.store.SharedActivity;
 import io.zitipekko.actors.controller.session.store.StoredApiSessions;
 import io.zitipekko.actors.controller.session.store.StoredServiceSessions;
 import io.zitipekko.actors.controller.session.store.StoredSessionCertificates;
-import io.zitipekko.actors.controller.session.token.RevocationKeeper;
+import io.zitipekko.actors.controller.session.token.RevocationReaper;
 import io.zitipekko.actors.controller.session.token.SessionArrivals;
 import io.zitipekko.actors.controller.session.token.TokenRevocations;
 import io.zitipekko.actors.controller.session.token.TokenSessions;
@@ -100,7 +100,7 @@ public record SessionServices(
         PasswordHashing passwords,
         PasswordLogin passwordLogin,
         LoginReports loginReports,
-        OneTimePasswords oneTimePasswords,
+        TotpEnrollments oneTimePasswords,
         TotpTokens totpTokens,
         ExternalTokens externalTokens,
         TokenEnrollments tokenEnrollments) {
@@ -132,7 +132,7 @@ public record SessionServices(
                 "certificate signing");
         ActivityTable activity = new ActivityTable(clock);
         model.subscribe(activity::forgetDeleted);
-        FormerAnswers formerAnswers = new FormerAnswers();
+        PreviousPostures formerAnswers = new PreviousPostures();
         model.subscribe(formerAnswers::remember);
         startActors(system, model, cluster, settings, activity, clock);
 
@@ -211,7 +211,7 @@ public record SessionServices(
                 .passwords(passwords)
                 .passwordLogin(passwordLogin)
                 .loginReports(loginReports)
-                .oneTimePasswords(new StoredOneTimePasswords(model, settings.totpIssuer(), ids, clock))
+                .oneTimePasswords(new StoredTotpEnrollments(model, settings.totpIssuer(), ids, clock))
                 .totpTokens(new TotpTokens(signed, settings.edgeApiAddress(), clock))
                 .externalTokens(externalTokens)
                 .tokenEnrollments(
@@ -231,13 +231,13 @@ public record SessionServices(
                         cluster,
                         Map.of(
                                 "session-rights",
-                                RightsKeeper.create(model, activity, settings.timeout(), clock),
+                                SessionReaper.create(model, activity, settings.timeout(), clock),
                                 "revocations",
-                                RevocationKeeper.create(model, settings.longestToken(), clock),
+                                RevocationReaper.create(model, settings.longestToken(), clock),
                                 "lockouts",
                                 LockoutKeeper.create(model, clock),
                                 "leftovers",
-                                LeftoverKeeper.create(model))),
+                                OrphanReaper.create(model))),
                 "ziti-leader-work",
                 Props.empty());
         system.systemActorOf(

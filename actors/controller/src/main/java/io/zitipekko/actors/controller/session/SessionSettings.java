@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.session;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
-import io.zitipekko.actors.controller.login.OneTimePasswords;
+import io.zitipekko.actors.controller.login.NetworkCa;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
 import io.zitipekko.actors.controller.login.external.KeyFetchSettings;
 import io.zitipekko.actors.model.Model;
@@ -34,7 +34,7 @@ public record SessionSettings(
         Supplier<SigningKey> signingKey,
         Supplier<SigningKey> servedKey,
         TrustedKeys trustedKeys,
-        NetworkAuthority authority,
+        NetworkCa authority,
         EnrollmentSettings enrollment,
         String totpIssuer,
         KeyFetch keyFetch,
@@ -60,7 +60,7 @@ public record SessionSettings(
             Supplier<SigningKey> signingKey,
             Supplier<SigningKey> servedKey,
             TrustedKeys trustedKeys,
-            NetworkAuthority authority,
+            NetworkCa authority,
             EnrollmentSettings enrollment,
             String totpIssuer,
             KeyFetch keyFetch) {
@@ -83,7 +83,7 @@ public record SessionSettings(
             String edgeApiAddress,
             Supplier<SigningKey> signingKey,
             TrustedKeys trustedKeys,
-            NetworkAuthority authority,
+            NetworkCa authority,
             EnrollmentSettings enrollment) {
         this(
                 timeout,
@@ -93,7 +93,7 @@ public record SessionSettings(
                 trustedKeys,
                 authority,
                 enrollment,
-                OneTimePasswords.DEFAULT_ISSUER,
+                TotpEnrollments.DEFAULT_ISSUER,
                 KeyFetch.by(KeyFetchSettings.DEFAULT));
     }
 }

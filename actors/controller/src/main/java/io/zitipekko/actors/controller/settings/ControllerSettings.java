@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.settings;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.controller.fleet.FleetSettings;
-import io.zitipekko.actors.controller.login.OneTimePasswords;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.KeyFetchSettings;
 import io.zitipekko.actors.controller.oidc.TokenDurations;
 import io.zitipekko.transport.address.TransportAddress;
@@ -82,7 +82,7 @@ public record ControllerSettings(
                 NetworkTuning.DEFAULT,
                 version,
                 false,
-                OneTimePasswords.DEFAULT_ISSUER,
+                TotpEnrollments.DEFAULT_ISSUER,
                 KeyFetchSettings.DEFAULT,
                 TokenDurations.DEFAULT,
                 Optional.empty());

@@ -5,7 +5,7 @@ import static io.zitipekko.actors.controller.enrollment.EnrollmentAssertions.ass
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.password.PasswordAttempts;
 import io.zitipekko.actors.controller.session.SessionWorld;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -71,7 +71,7 @@ class AuthenticatorRenewalsTest {
     private AuthenticatorRenewals by(CertificateAuthority signer) {
         return new AuthenticatorRenewals(
                 world.model,
-                new NetworkAuthority("test", List.of(world.root.certificate()), signer),
+                new NetworkCa("test", List.of(world.root.certificate()), signer),
                 world.sessions.passwords(),
                 new PasswordAttempts(world.model, world.sessions.passwords(), Clock.systemUTC()),
                 new BoundedWork(Runnable::run, 1, "signing"),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.enrollment.Enrollments.EnrolledRouter;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
@@ -52,7 +52,7 @@ class RouterRenewalsTest {
                 .pem();
         return new RouterRenewals(
                         model,
-                        new NetworkAuthority("test", root.chain(), signer),
+                        new NetworkCa("test", root.chain(), signer),
                         new BoundedWork(Runnable::run, 1, "signing"),
                         List::of,
                         at(sinceStart))

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.session.AuthenticationResult;
-import io.zitipekko.actors.controller.session.ForeignAuthority;
-import io.zitipekko.actors.controller.session.ForeignAuthority.Terms;
+import io.zitipekko.actors.controller.session.ForeignCa;
+import io.zitipekko.actors.controller.session.ForeignCa.Terms;
 import io.zitipekko.actors.controller.session.SessionWorld;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
@@ -58,8 +58,8 @@ class ThirdPartyEnrollmentsTest {
         world.close();
     }
 
-    private ForeignAuthority authority(Terms terms) {
-        return ForeignAuthority.in(world, terms);
+    private ForeignCa authority(Terms terms) {
+        return ForeignCa.in(world, terms);
     }
 
     private IdentityId identity() {
@@ -68,7 +68,7 @@ class ThirdPartyEnrollmentsTest {
         return new IdentityId(id);
     }
 
-    private Enrollment invitation(IdentityId identity, ForeignAuthority authority) {
+    private Enrollment invitation(IdentityId identity, ForeignCa authority) {
         Enrollment enrollment =
                 enrollments.prepareOttCa(identity, authority.ca().id(), null);
         world.put(Samples.put(enrollment));
@@ -81,7 +81,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void aTokenAndACertificateOfItsAuthorityMakeTheAuthenticatorOnceAndItLogsIn() {
-        ForeignAuthority authority = authority(BY_TOKEN);
+        ForeignCa authority = authority(BY_TOKEN);
         IdentityId identity = identity();
         Enrollment invitation = invitation(identity, authority);
         PresentedCertificates leaf = authority.leaf("anybody");
@@ -103,8 +103,8 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void aTokenNamesTheAuthorityAndNoOtherWillDo() {
-        ForeignAuthority named = authority(BY_TOKEN);
-        ForeignAuthority other = authority(BY_TOKEN);
+        ForeignCa named = authority(BY_TOKEN);
+        ForeignCa other = authority(BY_TOKEN);
         Enrollment invitation = invitation(identity(), named);
 
         assertRefused(
@@ -125,7 +125,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void aCertificateForServersOrOneThatSomebodyHasEnrollsNobody() {
-        ForeignAuthority authority = authority(Terms.LOG_IN.enrolling(true, true));
+        ForeignCa authority = authority(Terms.LOG_IN.enrolling(true, true));
         Enrollment invitation = invitation(identity(), authority);
         PresentedCertificates server = new PresentedCertificates(List.of(authority
                 .signs()
@@ -144,12 +144,12 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void anAuthorityThatIsNotVerifiedOrMayNotEnrollsNobody() {
-        ForeignAuthority unverified =
+        ForeignCa unverified =
                 authority(Terms.LOG_IN.enrolling(true, true).unverified());
-        ForeignAuthority forbidden = authority(Terms.LOG_IN);
+        ForeignCa forbidden = authority(Terms.LOG_IN);
         authority(BY_ITSELF);
 
-        for (ForeignAuthority authority : List.of(unverified, forbidden)) {
+        for (ForeignCa authority : List.of(unverified, forbidden)) {
             Enrollment invitation = invitation(identity(), authority);
             assertRefused(
                     () -> get(enrollments.enrollOttCa(invitation.token(), authority.leaf("x"), SOURCE)),
@@ -168,7 +168,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void whatCameWithACertificateOfItsIsEnrolledAnewWithOne() {
-        ForeignAuthority authority = authority(BY_TOKEN);
+        ForeignCa authority = authority(BY_TOKEN);
         authority(BY_TOKEN);
         IdentityId identity = identity();
         get(enrollments.enrollOttCa(invitation(identity, authority).token(), authority.leaf("first"), SOURCE));
@@ -187,7 +187,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void whatCameWithAnotherCertificateOrOneOfAnAuthorityThatIsGoneIsEnrolledAnewByTheNetwork() {
-        ForeignAuthority authority = authority(BY_TOKEN);
+        ForeignCa authority = authority(BY_TOKEN);
         IdentityId identity = identity();
         get(enrollments.enrollOttCa(invitation(identity, authority).token(), authority.leaf("first"), SOURCE));
         IdentityId own = identity();
@@ -203,7 +203,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void itsTokensGoWithTheAuthority() {
-        ForeignAuthority authority = authority(BY_TOKEN);
+        ForeignCa authority = authority(BY_TOKEN);
         Enrollment invitation = invitation(identity(), authority);
 
         authority.remove();
@@ -215,7 +215,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void itsTokensGoWithTheAuthorityAtOnceHoweverManyThereAre() {
-        ForeignAuthority authority = authority(BY_TOKEN);
+        ForeignCa authority = authority(BY_TOKEN);
         List<Enrollment> invitations = IntStream.range(0, MANY)
                 .mapToObj(i -> enrollments.prepareOttCa(
                         new IdentityId("guest-" + i), authority.ca().id(), null))
@@ -241,7 +241,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void aCertificateMakesAnIdentityWithTheNameAndRolesThatTheAuthoritySays() {
-        ForeignAuthority authority = authority(BY_ITSELF.naming("[caName]/[caId]/[commonName]/[requestedName]"));
+        ForeignCa authority = authority(BY_ITSELF.naming("[caName]/[caId]/[commonName]/[requestedName]"));
         PresentedCertificates leaf = authority.leaf("[identityId]");
 
         Identity identity = made(get(enrollments.enrollCa(leaf, "wanted", SOURCE)));
@@ -260,7 +260,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void namesakesAreNumberedThoseThatComeAtTheSameTimeToo() {
-        ForeignAuthority authority = authority(BY_ITSELF.naming("[commonName]"));
+        ForeignCa authority = authority(BY_ITSELF.naming("[commonName]"));
 
         List<String> names = IntStream.range(0, 3)
                 .mapToObj(i -> enrollments.enrollCa(authority.leaf("namesake"), null, SOURCE))
@@ -274,7 +274,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void veryManyNamesakesEnrollToo() {
-        ForeignAuthority authority = authority(BY_ITSELF.naming("[commonName]"));
+        ForeignCa authority = authority(BY_ITSELF.naming("[commonName]"));
         world.put(IntStream.rangeClosed(0, MANY)
                 .mapToObj(i -> i == 0 ? "sensor" : String.format("sensor%06d", i))
                 .map(name -> Samples.put(Samples.identity(name)))
@@ -288,7 +288,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void namesakesEnrollAlsoWhenTheirControllerHearsOfTheOthersLate() {
-        ForeignAuthority authority = authority(BY_ITSELF.naming("[commonName]"));
+        ForeignCa authority = authority(BY_ITSELF.naming("[commonName]"));
         world.member.fallBehind();
         try {
             for (int i = 0; i < 3; i++) {
@@ -301,7 +301,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void aDeviceThatEnrolledWithAnExternalIdLogsInTheIdentityThatHasThisIdNow() {
-        ForeignAuthority authority = authority(BY_ITSELF.claiming(new ExternalIdClaim(
+        ForeignCa authority = authority(BY_ITSELF.claiming(new ExternalIdClaim(
                 ExternalIdClaim.Location.COMMON_NAME,
                 ExternalIdClaim.Matcher.ALL,
                 "",
@@ -325,7 +325,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void thePrefixThatAClaimDemandsIsNoPartOfTheExternalIdButEarlierIdentitiesMayHaveIt() {
-        ForeignAuthority authority = authority(BY_ITSELF.claiming(new ExternalIdClaim(
+        ForeignCa authority = authority(BY_ITSELF.claiming(new ExternalIdClaim(
                 ExternalIdClaim.Location.COMMON_NAME,
                 ExternalIdClaim.Matcher.PREFIX,
                 "acme:",
@@ -351,7 +351,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void theExternalIdIsWhereTheClaimSaysAndOneWithoutItIsRefused() {
-        ForeignAuthority authority = authority(BY_ITSELF.claiming(new ExternalIdClaim(
+        ForeignCa authority = authority(BY_ITSELF.claiming(new ExternalIdClaim(
                 ExternalIdClaim.Location.SAN_URI,
                 ExternalIdClaim.Matcher.SCHEME,
                 "spiffe",

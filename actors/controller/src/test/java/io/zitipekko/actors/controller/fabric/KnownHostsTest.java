@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.zitipekko.actors.controller.fabric.peer.HostedNews;
+import io.zitipekko.actors.controller.fabric.peer.TerminatorUpdate;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Identity;
@@ -56,11 +56,11 @@ class KnownHostsTest {
         network.close();
     }
 
-    private List<HostedNews> written() throws Exception {
+    private List<TerminatorUpdate> written() throws Exception {
         ObjectMapper json = new ObjectMapper();
         String line = json.writeValueAsString(network.directory().hosts().all().get(0));
         network.directory().removeSoftTerminator(HOSTED);
-        return List.of(json.readValue(line, HostedNews.class));
+        return List.of(json.readValue(line, TerminatorUpdate.class));
     }
 
     @Test
@@ -76,7 +76,7 @@ class KnownHostsTest {
 
     @Test
     void aHostThatHasLostItsRightStaysAway() throws Exception {
-        List<HostedNews> written = written();
+        List<TerminatorUpdate> written = written();
         network.change(Samples.delete(ServicePolicies.TYPE, "bind"));
 
         network.directory().hosts().restore(written);
@@ -86,7 +86,7 @@ class KnownHostsTest {
 
     @Test
     void aHostWhoseSessionHasEndedStaysAway() throws Exception {
-        List<HostedNews> written = written();
+        List<TerminatorUpdate> written = written();
         network.change(Samples.delete(Sessions.TYPE, "s1"));
 
         network.directory().hosts().restore(written);

@@ -16,7 +16,7 @@ import io.zitipekko.transport.control.proto.FaultSubject;
 import io.zitipekko.transport.control.proto.RouterLinks;
 import io.zitipekko.transport.control.proto.metrics.Histogram;
 import io.zitipekko.transport.control.proto.metrics.MetricsMessage;
-import io.zitipekko.transport.metrics.Measurement;
+import io.zitipekko.transport.metrics.Metric;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +89,7 @@ class LinksTest {
 
         awaitLink(l -> l.cost() == 1 + 2 + 65_000);
         assertThat(events.remove().measurements())
-                .extracting(Measurement::name)
+                .extracting(Metric::name)
                 .contains("link..x", "link.x", "link.latency");
     }
 

@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.fabric;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.RouterRenewals;
 import io.zitipekko.actors.controller.event.EventBus;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.posture.Postures;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
@@ -172,7 +172,7 @@ final class TestFabric implements AutoCloseable {
                         new VersionInfo("v2.1.0", "rev", "date", "linux", "amd64"))
                 .withNetwork(tuning);
         SignedTokens signed = new SignedTokens(() -> signing, TrustedKeys.only(() -> signing), clock);
-        NetworkAuthority network = new NetworkAuthority("test", List.of(authority.certificate()), authority);
+        NetworkCa network = new NetworkCa("test", List.of(authority.certificate()), authority);
         SessionServices sessions = SessionServicesBuilder.builder()
                 .apiSessions(new NoSessions())
                 .serviceSessionTokens(new ServiceSessionTokens(signed, "127.0.0.1:1280", clock))

@@ -27,7 +27,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.MfaId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
-import io.zitipekko.actors.model.policy.PostureRights;
+import io.zitipekko.actors.model.policy.PostureAccess;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Mfas;
@@ -200,7 +200,7 @@ class PosturesTest {
     }
 
     private DeviceState device() {
-        return PostureRights.device(world.model.view(), client.session().id());
+        return PostureAccess.device(world.model.view(), client.session().id());
     }
 
     @Test
@@ -260,7 +260,7 @@ class PosturesTest {
 
         granted(next);
         DeviceState device =
-                PostureRights.device(world.model.view(), next.session().id());
+                PostureAccess.device(world.model.view(), next.session().id());
         assertThat(device.wokenAt()).isNull();
         assertThat(device.unlockedAt()).isNull();
         assertThat(open(byAnotherCertificate()))

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
-import io.zitipekko.actors.controller.session.ForeignAuthority.Terms;
+import io.zitipekko.actors.controller.session.ForeignCa.Terms;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.ExternalIdClaim;
@@ -98,7 +98,7 @@ class ExternalIdLoginTest {
 
     @Test
     void aCertificateThatNamesAnExternalIdLogsInWhoeverHasItUnderTheAuthorityAndWithThatLeaf() {
-        ForeignAuthority authority = ForeignAuthority.in(world, COMMON_NAMES);
+        ForeignCa authority = ForeignCa.in(world, COMMON_NAMES);
         Identity identity = known();
         PresentedCertificates presented = authority.leaf(identity.externalId());
         List<AuthenticationEvent> told = new CopyOnWriteArrayList<>();
@@ -124,7 +124,7 @@ class ExternalIdLoginTest {
 
     @Test
     void aCertificateThatSomebodyHasIsTheirsWhateverItClaims() {
-        ForeignAuthority authority = ForeignAuthority.in(world, COMMON_NAMES);
+        ForeignCa authority = ForeignCa.in(world, COMMON_NAMES);
         Identity claimed = known();
         String owner = "owner-of-" + claimed.externalId();
         world.put(Samples.put(Samples.identity(owner)));
@@ -138,9 +138,9 @@ class ExternalIdLoginTest {
     @Test
     void whatTheClaimDoesNotFindOrNobodyHasLogsNobodyIn() {
         Identity identity = known();
-        ForeignAuthority elsewhere = ForeignAuthority.in(world, Terms.LOG_IN.claiming(commonName("device-")));
-        ForeignAuthority silent = ForeignAuthority.in(world, Terms.LOG_IN);
-        ForeignAuthority claiming = ForeignAuthority.in(world, COMMON_NAMES);
+        ForeignCa elsewhere = ForeignCa.in(world, Terms.LOG_IN.claiming(commonName("device-")));
+        ForeignCa silent = ForeignCa.in(world, Terms.LOG_IN);
+        ForeignCa claiming = ForeignCa.in(world, COMMON_NAMES);
 
         assertRefused(elsewhere.leaf(identity.externalId()));
         assertRefused(silent.leaf(identity.externalId()));
@@ -151,7 +151,7 @@ class ExternalIdLoginTest {
 
     @Test
     void onlyTheLeafNamesItsIdentity() {
-        ForeignAuthority authority = ForeignAuthority.in(world, COMMON_NAMES);
+        ForeignCa authority = ForeignCa.in(world, COMMON_NAMES);
         Identity identity = known();
 
         assertRefused(new PresentedCertificates(List.of(
@@ -163,13 +163,13 @@ class ExternalIdLoginTest {
     void anAuthorityThatIsNotVerifiedOrAdmitsNoLogInsClaimsNothing() {
         Identity identity = known();
 
-        assertRefused(ForeignAuthority.in(world, COMMON_NAMES.unverified()).leaf(identity.externalId()));
-        assertRefused(ForeignAuthority.in(world, COMMON_NAMES.withoutLogIn()).leaf(identity.externalId()));
+        assertRefused(ForeignCa.in(world, COMMON_NAMES.unverified()).leaf(identity.externalId()));
+        assertRefused(ForeignCa.in(world, COMMON_NAMES.withoutLogIn()).leaf(identity.externalId()));
     }
 
     @Test
     void theNetworksOwnCertificatesClaimNothing() {
-        ForeignAuthority.in(world, COMMON_NAMES);
+        ForeignCa.in(world, COMMON_NAMES);
         Identity identity = known();
 
         assertRefused(new PresentedCertificates(world.intermediate.presented(world.intermediate.issueClient(
@@ -182,7 +182,7 @@ class ExternalIdLoginTest {
 
     @Test
     void thePolicyOfTheIdentityDecidesAboutCertificatesAndExpiredOnes() {
-        ForeignAuthority authority = ForeignAuthority.in(
+        ForeignCa authority = ForeignCa.in(
                 world,
                 CertificateAuthority.selfSignedRoot(
                         CertificateSubject.commonName("of the day before yesterday"),
@@ -209,7 +209,7 @@ class ExternalIdLoginTest {
 
     @Test
     void theSessionEndsWithTheExternalIdAndWhoeverHasItThenIsLoggedIn() {
-        ForeignAuthority authority = ForeignAuthority.in(world, COMMON_NAMES);
+        ForeignCa authority = ForeignCa.in(world, COMMON_NAMES);
         Identity first = known();
         Identity second = known();
         String externalId = first.externalId();
@@ -237,7 +237,7 @@ class ExternalIdLoginTest {
                 COMMON_NAMES.claiming(null),
                 COMMON_NAMES.claiming(commonName("external-")),
                 COMMON_NAMES.withoutLogIn())) {
-            ForeignAuthority authority = ForeignAuthority.in(world, COMMON_NAMES);
+            ForeignCa authority = ForeignCa.in(world, COMMON_NAMES);
             ApiSession session =
                     world.login(authority.leaf(identity.externalId())).session();
 
@@ -245,7 +245,7 @@ class ExternalIdLoginTest {
 
             assertEnds(session);
         }
-        ForeignAuthority authority = ForeignAuthority.in(world, COMMON_NAMES);
+        ForeignCa authority = ForeignCa.in(world, COMMON_NAMES);
         ApiSession session = world.login(authority.leaf(identity.externalId())).session();
 
         authority.remove();
@@ -255,7 +255,7 @@ class ExternalIdLoginTest {
 
     @Test
     void aDisabledIdentityNeitherLogsInNorKeepsTheSession() {
-        ForeignAuthority authority = ForeignAuthority.in(world, COMMON_NAMES);
+        ForeignCa authority = ForeignCa.in(world, COMMON_NAMES);
         Identity identity = known();
         PresentedCertificates presented = authority.leaf(identity.externalId());
         ApiSession session = world.login(presented).session();

@@ -5,7 +5,7 @@ import static io.zitipekko.actors.controller.session.SessionWorld.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.login.AuthQuery;
-import io.zitipekko.actors.controller.login.OneTimePasswords;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
@@ -147,7 +147,7 @@ class SecondFactorTest {
                 .decide(session.session().token(), granted.token(), PolicyType.DIAL, new RouterId(tag + "router"));
     }
 
-    private static OneTimePasswords passwords() {
+    private static TotpEnrollments passwords() {
         return world.sessions.oneTimePasswords();
     }
 }

@@ -5,8 +5,8 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
-import io.zitipekko.actors.controller.login.NetworkAuthority;
-import io.zitipekko.actors.controller.login.OneTimePasswords;
+import io.zitipekko.actors.controller.login.NetworkCa;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.IdentityProvider;
 import io.zitipekko.actors.controller.oidc.OidcServices;
 import io.zitipekko.actors.controller.oidc.TokenDurations;
@@ -71,7 +71,7 @@ public final class SessionWorld implements AutoCloseable {
 
     public final ActorTestKit kit = ActorTestKit.create("sessions", CONFIG.resolve());
     public final EventBus events = new EventBus();
-    public final NetworkAuthority authority;
+    public final NetworkCa authority;
     public final SessionServices sessions;
     private final SessionSettings settings;
 
@@ -117,7 +117,7 @@ public final class SessionWorld implements AutoCloseable {
                         Duration.ofDays(100)),
                 serverKeys.getPrivate());
         keys.add(signingKey);
-        authority = new NetworkAuthority("test", List.of(root.certificate()), intermediate);
+        authority = new NetworkCa("test", List.of(root.certificate()), intermediate);
         settings = new SessionSettings(
                 timeout,
                 EDGE_API,
@@ -129,7 +129,7 @@ public final class SessionWorld implements AutoCloseable {
                         .findFirst(),
                 authority,
                 EnrollmentSettings.of(List.of("tls:ctrl.test:6262")),
-                OneTimePasswords.DEFAULT_ISSUER,
+                TotpEnrollments.DEFAULT_ISSUER,
                 IdentityProvider.LOOPBACK);
         sessions = SessionServices.start(kit.system(), member, cluster, settings, events, Clock.systemUTC());
     }

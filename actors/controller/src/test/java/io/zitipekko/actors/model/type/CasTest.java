@@ -10,7 +10,7 @@ import static io.zitipekko.actors.model.Samples.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.zitipekko.actors.controller.log.entry.ModelCodec;
+import io.zitipekko.actors.controller.raft.entry.ModelCodec;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
@@ -23,9 +23,9 @@ import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.ExternalIdClaim;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.RevocationId;
-import io.zitipekko.actors.model.policy.ApiSessionRights;
-import io.zitipekko.actors.model.policy.LostRights;
-import io.zitipekko.actors.model.view.Leftovers;
+import io.zitipekko.actors.model.policy.ApiSessionValidity;
+import io.zitipekko.actors.model.policy.LostAccess;
+import io.zitipekko.actors.model.view.Orphans;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -174,13 +174,13 @@ class CasTest {
                 with("renamed", "authority admitting", true, true, null),
                 with("renamed", "authority admitting", true, false, null)));
 
-        assertThat(LostRights.of(renamed).isEmpty()).isTrue();
-        assertThat(LostRights.of(forbidden))
-                .isEqualTo(new LostRights(false, Set.of(under.id(), new RevocationId("admitting"))));
-        assertThat(ApiSessionRights.stands(forbidden.before(), under.id())).isTrue();
-        assertThat(ApiSessionRights.stands(forbidden.after(), under.id())).isFalse();
-        assertThat(ApiSessionRights.stands(forbidden.after(), elsewhere.id())).isTrue();
-        assertThat(ApiSessionRights.stands(forbidden.after(), own.id())).isTrue();
+        assertThat(LostAccess.of(renamed).isEmpty()).isTrue();
+        assertThat(LostAccess.of(forbidden))
+                .isEqualTo(new LostAccess(false, Set.of(under.id(), new RevocationId("admitting"))));
+        assertThat(ApiSessionValidity.stands(forbidden.before(), under.id())).isTrue();
+        assertThat(ApiSessionValidity.stands(forbidden.after(), under.id())).isFalse();
+        assertThat(ApiSessionValidity.stands(forbidden.after(), elsewhere.id())).isTrue();
+        assertThat(ApiSessionValidity.stands(forbidden.after(), own.id())).isTrue();
     }
 
     @Test
@@ -193,9 +193,9 @@ class CasTest {
         assertThat(deleted.changeSet().changes())
                 .as("the authority, and that its access tokens are revoked")
                 .hasSize(2);
-        assertThat(LostRights.of(deleted))
-                .isEqualTo(new LostRights(false, Set.of(under.id(), new RevocationId("admitting"))));
-        assertThat(ApiSessionRights.stands(deleted.after(), under.id())).isFalse();
+        assertThat(LostAccess.of(deleted))
+                .isEqualTo(new LostAccess(false, Set.of(under.id(), new RevocationId("admitting"))));
+        assertThat(ApiSessionValidity.stands(deleted.after(), under.id())).isFalse();
         assertThat(deleted.after().count(Authenticators.TYPE)).isEqualTo(1);
     }
 
@@ -207,7 +207,7 @@ class CasTest {
         commit(delete(Cas.TYPE, "admitting"));
         Model.Commit again = commit(put(Cas.TYPE, named("again", "again", "authority admitting")));
 
-        assertThat(ApiSessionRights.stands(again.after(), under.id())).isFalse();
+        assertThat(ApiSessionValidity.stands(again.after(), under.id())).isFalse();
     }
 
     private static final ExternalIdClaim CLAIM = new ExternalIdClaim(
@@ -265,10 +265,10 @@ class CasTest {
 
         Model.Commit taken = commit(replace(Identities.TYPE, bert, nameless));
 
-        assertThat(LostRights.of(taken))
-                .isEqualTo(new LostRights(false, Set.of(session.id(), new RevocationId("bert"))));
-        assertThat(ApiSessionRights.stands(taken.before(), session.id())).isTrue();
-        assertThat(ApiSessionRights.stands(taken.after(), session.id())).isFalse();
+        assertThat(LostAccess.of(taken))
+                .isEqualTo(new LostAccess(false, Set.of(session.id(), new RevocationId("bert"))));
+        assertThat(ApiSessionValidity.stands(taken.before(), session.id())).isTrue();
+        assertThat(ApiSessionValidity.stands(taken.after(), session.id())).isFalse();
         refused(ModelException.Kind.CONFLICT, "externalId", replace(Identities.TYPE, nameless, bert));
         commit(delete(ApiSessions.TYPE, "s1"));
         commit(replace(Identities.TYPE, nameless, bert));
@@ -280,9 +280,9 @@ class CasTest {
 
         Model.Commit silent = commit(replace(Cas.TYPE, claiming(CLAIM), claiming(null)));
 
-        assertThat(LostRights.of(silent))
-                .isEqualTo(new LostRights(false, Set.of(session.id(), new RevocationId("admitting"))));
-        assertThat(ApiSessionRights.stands(silent.after(), session.id())).isFalse();
+        assertThat(LostAccess.of(silent))
+                .isEqualTo(new LostAccess(false, Set.of(session.id(), new RevocationId("admitting"))));
+        assertThat(ApiSessionValidity.stands(silent.after(), session.id())).isFalse();
         refused(ModelException.Kind.CONFLICT, "externalIdClaim", replace(Cas.TYPE, claiming(null), claiming(CLAIM)));
         commit(delete(ApiSessions.TYPE, "s1"));
         commit(replace(Cas.TYPE, claiming(null), claiming(CLAIM)));
@@ -303,7 +303,7 @@ class CasTest {
         List<Enrollment> left = List.copyOf(deleted.after().all(Enrollments.TYPE));
         assertThat(left)
                 .isNotEmpty()
-                .noneMatch(invitation -> Leftovers.stands(deleted.after(), Enrollments.TYPE, invitation));
+                .noneMatch(invitation -> Orphans.stands(deleted.after(), Enrollments.TYPE, invitation));
         assertThat(left.get(0).identityId()).isNotNull();
         commit(put(Samples.invitation("instead", left.get(0).identityId().value(), "another")));
     }

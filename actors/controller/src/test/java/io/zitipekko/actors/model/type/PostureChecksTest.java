@@ -8,7 +8,7 @@ import static io.zitipekko.actors.model.Samples.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.zitipekko.actors.controller.log.entry.ModelCodec;
+import io.zitipekko.actors.controller.raft.entry.ModelCodec;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Samples;

@@ -13,7 +13,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.view.EntityTables;
-import io.zitipekko.actors.model.view.Leftovers;
+import io.zitipekko.actors.model.view.Orphans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -141,7 +141,7 @@ public final class ModelWriter {
     }
 
     private <E extends Entity> void checkCrowds(EntityType<E> type, E entity) {
-        for (EntityType.Crowd<E> crowd : type.crowds()) {
+        for (EntityType.OwnerLimit<E> crowd : type.crowds()) {
             Key<E> byOwner = crowd.byOwner();
             for (String owner : byOwner.of().apply(entity)) {
                 if (entities.count(type, byOwner, owner) >= crowd.most()) {
@@ -158,7 +158,7 @@ public final class ModelWriter {
 
     /** Refuses an id while a deleted entity with this id has remains. Otherwise they would belong to the new entity. */
     private <E extends Entity> void checkNothingIsLeft(EntityType<E> type, EntityId id) {
-        if (!Leftovers.removal(entities, new Leftovers.Gone(type, id), 1).isEmpty()) {
+        if (!Orphans.removal(entities, new Orphans.Gone(type, id), 1).isEmpty()) {
             throw new ModelException(
                     Kind.NOT_UNIQUE,
                     "an entity of " + type + " with id '" + id
@@ -264,7 +264,7 @@ public final class ModelWriter {
             for (String id :
                     whole ? ids : Difference.of(ids, reference.key().of().apply(before))) {
                 EntityId targetId = id(target, id, reference);
-                if (Leftovers.standing(entities, target, targetId).isEmpty()) {
+                if (Orphans.standing(entities, target, targetId).isEmpty()) {
                     throw missing(reference, target, id);
                 }
             }

@@ -53,7 +53,7 @@ class PolicyChangesTest {
         Model.Commit commit = model.propose(Samples.proposal(Samples.replace(type, before, after)))
                 .toCompletableFuture()
                 .join();
-        return LostRights.of(commit).concerned();
+        return LostAccess.of(commit).concerned();
     }
 
     @Test

@@ -48,7 +48,7 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.Terminators;
-import io.zitipekko.actors.model.view.Leftovers;
+import io.zitipekko.actors.model.view.Orphans;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -636,12 +636,12 @@ class ModelWriterTest {
                     .as("what opens sessions goes with it")
                     .isZero();
             assertThat(view().all(ApiSessions.TYPE)).isNotEmpty().allSatisfy(left -> assertThat(
-                            Leftovers.stands(view(), ApiSessions.TYPE, left))
+                            Orphans.stands(view(), ApiSessions.TYPE, left))
                     .isFalse());
             assertThat(view().all(Sessions.TYPE)).isNotEmpty().allSatisfy(left -> assertThat(
-                            Leftovers.stands(view(), Sessions.TYPE, left))
+                            Orphans.stands(view(), Sessions.TYPE, left))
                     .isFalse());
-            assertThat(Leftovers.ended(commit))
+            assertThat(Orphans.ended(commit))
                     .as("ended with the commit, whether it is in it or not")
                     .filteredOn(entity -> entity instanceof ApiSession || entity instanceof Session)
                     .hasSize(2 * sessions);

@@ -70,7 +70,7 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
     private final ControlMessages messages;
     private final ReconnectDelay delay =
             new ReconnectDelay(() -> ThreadLocalRandom.current().nextDouble());
-    private final ControlWay way;
+    private final ControlDialer way;
     private final RepeatedFailure repeated = new RepeatedFailure();
     private int failures;
     /** Whether the controller at this address is connected over another one. */
@@ -89,7 +89,7 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
             Supplier<ChannelDial> dial,
             ControllerConnections connections,
             ControlMessages messages,
-            ControlWay way,
+            ControlDialer way,
             Optional<ControllerId> spareOf) {
         super(context);
         this.way = way;
@@ -127,7 +127,7 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
             Supplier<ChannelDial> dial,
             ControllerConnections connections,
             ControlMessages messages,
-            ControlWay way,
+            ControlDialer way,
             Optional<ControllerId> spareOf) {
         return Behaviors.setup(context -> Behaviors.withTimers(
                 timers -> new ControlConnection(context, timers, address, dial, connections, messages, way, spareOf)));

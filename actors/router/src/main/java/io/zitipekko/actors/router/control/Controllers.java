@@ -68,7 +68,7 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
     private final ControllerConnections connections;
     private final ControlMessages messages;
     private final Consumer<Set<TransportAddress>> remember;
-    private final ControlWay way;
+    private final ControlDialer way;
     private final Map<TransportAddress, ActorRef<ControlConnection.Command>> children = new LinkedHashMap<>();
     /** Controllers whose new address has not worked yet. */
     private final Map<ControllerId, Move> moves = new HashMap<>();
@@ -85,7 +85,7 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
             ControllerConnections connections,
             ControlMessages messages,
             Consumer<Set<TransportAddress>> remember,
-            ControlWay way) {
+            ControlDialer way) {
         super(context);
         this.way = way;
         this.timers = timers;
@@ -141,7 +141,7 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
             ControllerConnections connections,
             ControlMessages messages,
             Consumer<Set<TransportAddress>> remember,
-            ControlWay way) {
+            ControlDialer way) {
         return Behaviors.setup(context -> Behaviors.withTimers(
                 timers -> new Controllers(context, timers, first, dial, connections, messages, remember, way)));
     }

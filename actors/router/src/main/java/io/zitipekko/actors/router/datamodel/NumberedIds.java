@@ -13,7 +13,7 @@ import org.roaringbitmap.RoaringBitmap;
 
 /**
  * A set of ids, stored as the numbers of two successive rosters. It stays small even with very many ids.
- * {@link Touched} fills it; afterwards it does not change.
+ * {@link AffectedEntities} fills it; afterwards it does not change.
  */
 final class NumberedIds<I extends EntityId> extends AbstractSet<I> {
     private final Roster<?> before;

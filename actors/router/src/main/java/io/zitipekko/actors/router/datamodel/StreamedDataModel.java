@@ -156,7 +156,7 @@ public final class StreamedDataModel implements RouterDataModel {
                 noteSelf(event);
             }
             DataModelState next = draft.state();
-            change = Touched.by(changes.getChangesList(), before, next);
+            change = AffectedEntities.by(changes.getChangesList(), before, next);
             publish(next, changes.getIsSynthetic() ? at : new Position(index, at.timelineId()));
         }
         tell(change);

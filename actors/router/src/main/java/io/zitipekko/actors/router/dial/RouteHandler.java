@@ -45,7 +45,7 @@ public final class RouteHandler {
 
     private final Forwarder forwarder;
     private final Map<String, EgressDialer> dialers = new HashMap<>();
-    private final DialPlaces dials;
+    private final DialSlots dials;
     /** The newest end of each circuit whose host is being dialed. */
     private final ConcurrentHashMap<CircuitId, XgressAddress> dialing = new ConcurrentHashMap<>();
 
@@ -68,7 +68,7 @@ public final class RouteHandler {
         this.tracer = tracer;
         this.forwarder = forwarder;
         dialers.forEach(dialer -> this.dialers.put(dialer.binding(), dialer));
-        this.dials = new DialPlaces(maxDials);
+        this.dials = new DialSlots(maxDials);
         this.clock = clock;
     }
 

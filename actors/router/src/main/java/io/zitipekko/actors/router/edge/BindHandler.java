@@ -192,7 +192,7 @@ final class BindHandler {
     }
 
     private void reply(Message request, Message answer) {
-        connection.tellRefusal(RefusalReporter.Door.BIND, request, answer);
+        connection.tellRefusal(RefusalReporter.RequestKind.BIND, request, answer);
         connection.channel().reply(Lane.HIGH, request, answer);
     }
 

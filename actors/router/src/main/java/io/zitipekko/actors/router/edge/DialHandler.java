@@ -322,7 +322,7 @@ final class DialHandler {
 
     private void refuse(Message request, int connId, StructuredError error, String circuitId) {
         String reason = error.message().isEmpty() ? "circuit creation failed" : error.message();
-        connection.tellRefusal(RefusalReporter.Door.DIAL, request, reason);
+        connection.tellRefusal(RefusalReporter.RequestKind.DIAL, request, reason);
         connection.channel().reply(Lane.DEFAULT, request, Refusals.ofDial(connId, error, reason, circuitId));
     }
 
@@ -414,7 +414,7 @@ final class DialHandler {
 
     /** Sends answers on the lane of the data, so that data can never overtake them. */
     private void reply(Message request, Message answer) {
-        connection.tellRefusal(RefusalReporter.Door.DIAL, request, answer);
+        connection.tellRefusal(RefusalReporter.RequestKind.DIAL, request, answer);
         connection.channel().reply(Lane.DEFAULT, request, answer);
     }
 

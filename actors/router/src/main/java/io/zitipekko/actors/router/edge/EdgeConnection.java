@@ -141,13 +141,13 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
     }
 
     /** Reports the answer to the audit if it refuses a service. */
-    void tellRefusal(RefusalReporter.Door door, Message request, Message answer) {
+    void tellRefusal(RefusalReporter.RequestKind door, Message request, Message answer) {
         if (answer.contentType() == EdgeContentType.STATE_CLOSED) {
             tellRefusal(door, request, Refusals.reason(answer));
         }
     }
 
-    void tellRefusal(RefusalReporter.Door door, Message request, String reason) {
+    void tellRefusal(RefusalReporter.RequestKind door, Message request, String reason) {
         EdgeSession owner = session;
         services.parts()
                 .refusals()

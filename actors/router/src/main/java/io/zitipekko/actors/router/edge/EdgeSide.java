@@ -234,8 +234,8 @@ public final class EdgeSide implements AutoCloseable {
     public Map<String, LongSupplier> totals() {
         Map<String, LongSupplier> totals = new HashMap<>(services.registry().totals());
         RefusalReporter refusals = services.parts().refusals();
-        totals.put("edge.dial.failures", () -> refusals.count(RefusalReporter.Door.DIAL));
-        totals.put("edge.bind.failures", () -> refusals.count(RefusalReporter.Door.BIND));
+        totals.put("edge.dial.failures", () -> refusals.count(RefusalReporter.RequestKind.DIAL));
+        totals.put("edge.bind.failures", () -> refusals.count(RefusalReporter.RequestKind.BIND));
         return totals;
     }
 

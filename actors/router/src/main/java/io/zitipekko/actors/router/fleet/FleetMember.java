@@ -1,7 +1,7 @@
 package io.zitipekko.actors.router.fleet;
 
-import io.zitipekko.actors.fleet.FleetDoor;
-import io.zitipekko.actors.fleet.FleetLife;
+import io.zitipekko.actors.fleet.FleetEndpoint;
+import io.zitipekko.actors.fleet.FleetLifecycle;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.fleet.FleetSystem;
 import io.zitipekko.actors.fleet.FleetTls;
@@ -70,18 +70,18 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
 
     private record Ended(ActorSystem<?> system) implements Command {}
 
-    private record Standing(ActorSystem<?> system, Set<ActorRef<FleetDoor.Command>> doors) implements Command {}
+    private record Standing(ActorSystem<?> system, Set<ActorRef<FleetEndpoint.Command>> doors) implements Command {}
 
-    private record Answered(ActorSystem<?> system, ActorRef<FleetDoor.Command> door, FleetDoor.Answer answer)
+    private record Answered(ActorSystem<?> system, ActorRef<FleetEndpoint.Command> door, FleetEndpoint.Answer answer)
             implements Command {}
 
     private final FleetPort port;
     private final FleetTls tls;
     private final ControllerConnections controllers;
-    private final FleetDoors doors;
+    private final FleetDialer doors;
     private final BooleanSupplier informed;
     private final Set<String> places = new LinkedHashSet<>();
-    private final FleetLife life = new FleetLife();
+    private final FleetLifecycle life = new FleetLifecycle();
     private boolean starting;
     private boolean asking;
     private boolean member;
@@ -96,7 +96,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             FleetPort port,
             FleetTls tls,
             ControllerConnections controllers,
-            FleetDoors doors,
+            FleetDialer doors,
             BooleanSupplier informed) {
         super(context);
         this.informed = informed;
@@ -118,7 +118,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             FleetPort port,
             FleetTls tls,
             ControllerConnections controllers,
-            FleetDoors doors,
+            FleetDialer doors,
             BooleanSupplier informed) {
         return Behaviors.supervise(Behaviors.<Command>setup(context -> Behaviors.withTimers(
                         timers -> new FleetMember(context, timers, port, tls, controllers, doors, informed))))
@@ -203,7 +203,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
                         CompletableFuture.<ActorSystem<?>>supplyAsync(() -> begin(FleetSystem.start(
                                 Behaviors.<Void>setup(context -> {
                                     ActorSystem<?> fleet = context.getSystem();
-                                    context.spawn(DoorFinder.create(new ToMember(self, fleet)), "finder");
+                                    context.spawn(EndpointFinder.create(new ToMember(self, fleet)), "finder");
                                     return Behaviors.empty();
                                 }),
                                 port,
@@ -218,14 +218,14 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
         return started;
     }
 
-    private record ToMember(ActorRef<Command> member, ActorSystem<?> fleet) implements DoorFinder.Listener {
+    private record ToMember(ActorRef<Command> member, ActorSystem<?> fleet) implements EndpointFinder.Listener {
         @Override
-        public void standing(Set<ActorRef<FleetDoor.Command>> standing) {
+        public void standing(Set<ActorRef<FleetEndpoint.Command>> standing) {
             member.tell(new Standing(fleet, standing));
         }
 
         @Override
-        public void answered(ActorRef<FleetDoor.Command> door, FleetDoor.Answer answer) {
+        public void answered(ActorRef<FleetEndpoint.Command> door, FleetEndpoint.Answer answer) {
             member.tell(new Answered(fleet, door, answer));
         }
     }

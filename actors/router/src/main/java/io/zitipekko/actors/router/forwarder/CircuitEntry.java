@@ -23,11 +23,11 @@ final class CircuitEntry {
     private volatile ControllerId owner;
     private volatile Map<String, String> tags;
     /** The way of messages by their source address. Immutable; replaced as a whole. */
-    private volatile Map<XgressAddress, Way> ways = Map.of();
+    private volatile Map<XgressAddress, ForwardEntry> ways = Map.of();
     /** The host's end, if it is at this router. Guarded by this. */
     private @Nullable XgressAddress host;
     /** Ways that a reroute replaced, until their traffic is read. Guarded by this. */
-    private final List<Way> replaced = new ArrayList<>(0);
+    private final List<ForwardEntry> replaced = new ArrayList<>(0);
 
     /** Time of the last message, from {@link System#nanoTime}. */
     private volatile long lastActivity;
@@ -42,14 +42,14 @@ final class CircuitEntry {
     }
 
     @Nullable
-    Way way(XgressAddress source) {
+    ForwardEntry way(XgressAddress source) {
         return ways.get(source);
     }
 
     synchronized void add(ControllerId newOwner, Forward forward) {
         owner = newOwner;
-        Map<XgressAddress, Way> changed = new HashMap<>(ways);
-        Way before = changed.put(forward.source(), new Way(forward));
+        Map<XgressAddress, ForwardEntry> changed = new HashMap<>(ways);
+        ForwardEntry before = changed.put(forward.source(), new ForwardEntry(forward));
         if (before != null) {
             replaced.add(before);
         }
@@ -67,7 +67,7 @@ final class CircuitEntry {
         if (before == null || before.equals(present)) {
             return null;
         }
-        Map<XgressAddress, Way> changed = new HashMap<>(ways);
+        Map<XgressAddress, ForwardEntry> changed = new HashMap<>(ways);
         changed.values().removeIf(way -> {
             boolean its = way.source.equals(before) || way.destination.equals(before);
             return its && replaced.add(way);
@@ -111,7 +111,7 @@ final class CircuitEntry {
     }
 
     void forEachAddress(Consumer<XgressAddress> action) {
-        Map<XgressAddress, Way> now = ways;
+        Map<XgressAddress, ForwardEntry> now = ways;
         now.keySet().forEach(action);
         now.values().forEach(way -> {
             if (!now.containsKey(way.destination)) {
@@ -122,7 +122,7 @@ final class CircuitEntry {
 
     /** Passes on the traffic since the last call. */
     void readTraffic(TrafficReader reader) {
-        List<Way> old = List.of();
+        List<ForwardEntry> old = List.of();
         synchronized (this) {
             if (!replaced.isEmpty()) {
                 old = List.copyOf(replaced);
@@ -133,8 +133,8 @@ final class CircuitEntry {
         ways.values().forEach(way -> read(way, reader));
     }
 
-    private void read(Way way, TrafficReader reader) {
-        Way.Traffic traffic = way.take();
+    private void read(ForwardEntry way, TrafficReader reader) {
+        ForwardEntry.Traffic traffic = way.take();
         if (traffic.payloads() > 0) {
             reader.moved(
                     id,
@@ -149,7 +149,7 @@ final class CircuitEntry {
 
     /** The kind of an address, as the opposite direction tells it. A source without one is a link that was replaced. */
     private Forward.Kind kind(XgressAddress source) {
-        for (Way way : ways.values()) {
+        for (ForwardEntry way : ways.values()) {
             if (way.destination.equals(source)) {
                 return way.kind;
             }

@@ -69,12 +69,12 @@ public final class Forwarder {
         if (circuit == null) {
             return broken(ForwardOutcome.UNKNOWN_CIRCUIT, id.get(), null, message);
         }
-        Way way = circuit.way(source);
+        ForwardEntry way = circuit.way(source);
         Destination destination = way == null ? null : destinations.get(way.destination);
         if (way == null || destination == null) {
             return broken(ForwardOutcome.NO_WAY, id.get(), circuit, message);
         }
-        Message onward = Onward.of(message);
+        Message onward = HopHeaders.of(message);
         if (onward.contentType() == XgressContentType.CONTROL) {
             return trace(source, destination, onward);
         }
@@ -158,7 +158,7 @@ public final class Forwarder {
     @Nullable
     Destination next(XgressAddress source, Message message) {
         CircuitEntry circuit = circuitOf(message).map(circuits::get).orElse(null);
-        Way way = circuit == null ? null : circuit.way(source);
+        ForwardEntry way = circuit == null ? null : circuit.way(source);
         return way == null ? null : destinations.get(way.destination);
     }
 

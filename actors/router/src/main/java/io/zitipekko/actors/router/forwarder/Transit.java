@@ -39,7 +39,7 @@ public final class Transit {
     private final Runnable pauseReading;
     private final Runnable resumeReading;
     /** The destinations that are full, or were full a moment ago. */
-    private final ConcurrentHashMap<Destination, Crowd> crowds = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Destination, Backlog> crowds = new ConcurrentHashMap<>();
     /** Whether there is a crowd. */
     private volatile boolean crowded;
     /** Whether a message went to a destination without a crowd in this period. */
@@ -96,7 +96,7 @@ public final class Transit {
     /** Keeps the order: a payload queues up behind held ones for the same destination. */
     private boolean isHeldBehindOthers(XgressAddress source, Message message, boolean payload) {
         Destination next = forwarder.next(source, message);
-        Crowd crowd = next == null ? null : crowds.get(next);
+        Backlog crowd = next == null ? null : crowds.get(next);
         if (crowd == null) {
             if (next != null && !wentElsewhere) {
                 wentElsewhere = true;
@@ -133,11 +133,11 @@ public final class Transit {
             counters.dropped.increment();
             return;
         }
-        Crowd crowd;
+        Backlog crowd;
         boolean ask;
         boolean firstCrowd;
         synchronized (this) {
-            crowd = crowds.computeIfAbsent(next, full -> new Crowd());
+            crowd = crowds.computeIfAbsent(next, full -> new Backlog());
             firstCrowd = !crowded;
             crowded = true;
             boolean began = crowd.held.isEmpty();
@@ -161,7 +161,7 @@ public final class Transit {
      * Queues the message, or drops it beyond the limit. The first one may be of any length. Stops reading a source with
      * one destination.
      */
-    private void add(Crowd crowd, XgressAddress source, Message message) {
+    private void add(Backlog crowd, XgressAddress source, Message message) {
         if (!shared && !paused) {
             paused = true;
             // Pause within the lock, so that no other thread can resume first.
@@ -187,7 +187,7 @@ public final class Transit {
      * this method. So repeated reports are handled in a loop, not by recursion, and after some attempts only after a
      * pause. Several threads may call this at the same time; one of them does the work.
      */
-    private void flush(Crowd crowd) {
+    private void flush(Backlog crowd) {
         synchronized (this) {
             crowd.toldOfRoom = true;
             crowd.asked = false;
@@ -229,7 +229,7 @@ public final class Transit {
     }
 
     /** Returns the message that found no room, or null when none is left. */
-    private @Nullable Held forwardHeld(Crowd crowd) {
+    private @Nullable Held forwardHeld(Backlog crowd) {
         while (!crowd.held.isEmpty()) {
             Held first = crowd.held.peekFirst();
             if (forwarder.forward(first.source, first.message) == ForwardOutcome.NO_ROOM) {
@@ -248,7 +248,7 @@ public final class Transit {
         boolean again;
         synchronized (this) {
             crowds.values().removeIf(crowd -> crowd.held.isEmpty() && !crowd.moved);
-            for (Crowd crowd : crowds.values()) {
+            for (Backlog crowd : crowds.values()) {
                 if (!crowd.moved) {
                     drop(crowd);
                 }
@@ -271,7 +271,7 @@ public final class Transit {
         }
     }
 
-    private void drop(Crowd crowd) {
+    private void drop(Backlog crowd) {
         counters.dropped.add(crowd.held.size());
         crowd.held.forEach(lost -> heldBytes -= size(lost.message));
         crowd.held.clear();
@@ -285,7 +285,7 @@ public final class Transit {
     }
 
     /** The payloads that wait for a destination. */
-    private static final class Crowd {
+    private static final class Backlog {
         final ArrayDeque<Held> held = new ArrayDeque<>();
         /** Whether a held message has moved on in this period. If so, the path is slow but not stuck. */
         boolean moved;

@@ -85,7 +85,7 @@ public final class LinkAcceptor implements ChannelAcceptor {
         if (answer instanceof HelloAnswer.Drop drop) {
             String claimed = hello.headers().string(LinkHeaders.ROUTER_ID).orElse("");
             refusals.refused(
-                    RefusalReporter.Door.LINK,
+                    RefusalReporter.RequestKind.LINK,
                     "router '" + claimed + "'",
                     peer.remoteAddress(),
                     "a link",
@@ -184,7 +184,7 @@ public final class LinkAcceptor implements ChannelAcceptor {
 
     private void refuse(Channel channel, Hello hello, RouterId claimed, String why) {
         refusals.refused(
-                RefusalReporter.Door.LINK,
+                RefusalReporter.RequestKind.LINK,
                 "router '" + claimed + "'",
                 channel.peer().remoteAddress(),
                 "link " + linkId(hello),

@@ -27,7 +27,7 @@ public final class EnrollmentCommands {
     @Command(
             name = "enrollment",
             description = "Create an enrollment token for an existing identity.",
-            subcommands = {EnrollOnce.class, EnrollWithAuthority.class, EnrollWithPassword.class})
+            subcommands = {EnrollOnce.class, EnrollWithCa.class, EnrollWithPassword.class})
     public static final class Create {
         private Create() {}
     }
@@ -113,7 +113,7 @@ public final class EnrollmentCommands {
     }
 
     @Command(name = "ottca", description = "The identity enrolls with a certificate of an outside authority.")
-    static final class EnrollWithAuthority extends Enrolling {
+    static final class EnrollWithCa extends Enrolling {
         @Parameters(index = "1", paramLabel = "CA", description = "Name or id of the authority.")
         String authority = "";
 

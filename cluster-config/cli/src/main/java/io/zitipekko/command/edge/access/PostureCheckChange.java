@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
             PostureCheckChange.OfSystem.class,
             PostureCheckChange.OfDomain.class,
             PostureCheckChange.OfMac.class,
-            PostureCheckChange.OfOneTimePassword.class,
+            PostureCheckChange.OfMfa.class,
             PostureCheckChange.OfProgram.class
         })
 public final class PostureCheckChange {
@@ -77,9 +77,9 @@ public final class PostureCheckChange {
     }
 
     @Command(name = "mfa", description = "The user of the device gave a one-time password.")
-    static final class OfOneTimePassword extends Check {
+    static final class OfMfa extends Check {
         @Mixin
-        PostureCheckFields.OneTimePassword fields = new PostureCheckFields.OneTimePassword();
+        PostureCheckFields.MfaFields fields = new PostureCheckFields.MfaFields();
 
         @Option(
                 names = {"-z", "--no-wake"},

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
             PostureCheckCreation.OfSystem.class,
             PostureCheckCreation.OfDomain.class,
             PostureCheckCreation.OfMac.class,
-            PostureCheckCreation.OfOneTimePassword.class,
+            PostureCheckCreation.OfMfa.class,
             PostureCheckCreation.OfProgram.class,
             PostureCheckCreation.OfPrograms.class
         })
@@ -76,9 +76,9 @@ public final class PostureCheckCreation {
     }
 
     @Command(name = "mfa", description = "The user of the device gave a one-time password.")
-    static final class OfOneTimePassword extends Check {
+    static final class OfMfa extends Check {
         @Mixin
-        PostureCheckFields.OneTimePassword fields = new PostureCheckFields.OneTimePassword();
+        PostureCheckFields.MfaFields fields = new PostureCheckFields.MfaFields();
 
         @Override
         public void run() {

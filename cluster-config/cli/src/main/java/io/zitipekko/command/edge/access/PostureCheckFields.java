@@ -95,7 +95,7 @@ interface PostureCheckFields {
         }
     }
 
-    final class OneTimePassword implements PostureCheckFields {
+    final class MfaFields implements PostureCheckFields {
         @Option(
                 names = {"-s", "--seconds"},
                 description = "Seconds for which a one-time password is valid; -1: until the session ends (default).")

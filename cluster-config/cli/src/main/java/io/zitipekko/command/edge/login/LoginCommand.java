@@ -1,7 +1,7 @@
 package io.zitipekko.command.edge.login;
 
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.proof.ProofOptions;
+import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.sdk.ZitiException;
@@ -50,7 +50,7 @@ public final class LoginCommand implements Runnable {
     String host = "";
 
     @Mixin
-    ProofOptions proof = new ProofOptions();
+    CredentialOptions proof = new CredentialOptions();
 
     @Option(
             names = {"-f", "--file"},

@@ -2,7 +2,7 @@ package io.zitipekko.command.edge.update;
 
 import io.zitipekko.command.edge.access.AuthPolicyCommands;
 import io.zitipekko.command.edge.access.AuthenticatorCommands;
-import io.zitipekko.command.edge.access.AuthorityCommands;
+import io.zitipekko.command.edge.access.CaCommands;
 import io.zitipekko.command.edge.access.PostureCheckChange;
 import io.zitipekko.command.edge.access.SignerCommands;
 import picocli.CommandLine.Command;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
             AuthPolicyCommands.Update.class,
             SignerCommands.Update.class,
             PostureCheckChange.class,
-            AuthorityCommands.Update.class,
+            CaCommands.Update.class,
             AuthenticatorCommands.Update.class
         })
 public final class UpdateCommand {

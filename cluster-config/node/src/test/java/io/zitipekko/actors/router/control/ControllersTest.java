@@ -89,7 +89,7 @@ final class ControllersTest {
                 connections,
                 messages,
                 addresses -> remembered.ref().tell(addresses),
-                ControlWay.direct(kit.system())));
+                ControlDialer.direct(kit.system())));
         assertThat(started.await(60, TimeUnit.SECONDS)).isTrue();
         TransportAddress second = TransportAddress.tls("127.0.0.1", 2);
         TransportAddress restored = TransportAddress.tls("127.0.0.1", 3);
@@ -178,7 +178,7 @@ final class ControllersTest {
                 connections,
                 messages,
                 addresses -> remembered.ref().tell(addresses),
-                ControlWay.direct(kit.system())));
+                ControlDialer.direct(kit.system())));
         await().until(() -> {
             announce(CONTROLLER, 7, FIRST);
             return leader(asked).equals(CONTROLLER);
@@ -217,7 +217,7 @@ final class ControllersTest {
                 connections,
                 messages,
                 addresses -> remembered.ref().tell(addresses),
-                ControlWay.direct(kit.system())));
+                ControlDialer.direct(kit.system())));
         InMemoryModel model = InMemoryModel.create();
         change(model, Samples.put(io.zitipekko.actors.model.type.Controllers.TYPE, Samples.controller("ctrl1")));
 
@@ -258,7 +258,7 @@ final class ControllersTest {
                 connections,
                 messages,
                 addresses -> remembered.ref().tell(addresses),
-                ControlWay.direct(kit.system())));
+                ControlDialer.direct(kit.system())));
         InMemoryModel model = InMemoryModel.create();
         change(
                 model,

@@ -13,10 +13,10 @@ import java.time.Instant;
  * @param object the requested resource
  * @param reason reason of the refusal, without secrets
  */
-public record AccessRefused(Instant at, Door door, String subject, String from, String object, String reason)
+public record AccessRefused(Instant at, RequestKind door, String subject, String from, String object, String reason)
         implements Event {
     /** The kinds of requests. */
-    public enum Door {
+    public enum RequestKind {
         /** A connection, during its TLS handshake, before any protocol starts. */
         CONNECTION,
         /** An HTTP call without the necessary session or permission. */

@@ -21,7 +21,7 @@ public final class ConnectionRefusals {
                 LoggerFactory.getLogger(SharedTlsListener.class),
                 (peer, what, reason) -> events.publish(new AccessRefused(
                         clock.instant(),
-                        AccessRefused.Door.CONNECTION,
+                        AccessRefused.RequestKind.CONNECTION,
                         "unknown peer",
                         TlsPeer.text(peer),
                         what + " at " + listener,

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.event.fabric;
 
 import io.zitipekko.actors.controller.event.Event;
-import io.zitipekko.transport.metrics.Measurement;
+import io.zitipekko.transport.metrics.Metric;
 import java.time.Instant;
 import java.util.List;
 
@@ -13,7 +13,7 @@ import java.util.List;
  * @param measurements without the usage of circuits
  * @param repeated whether another controller writes the events of this report
  */
-public record MetricsEvent(Instant at, String id, String routerId, List<Measurement> measurements, boolean repeated)
+public record MetricsEvent(Instant at, String id, String routerId, List<Metric> measurements, boolean repeated)
         implements Event {
     /** About the bytes of one measurement with its values. */
     private static final long MEASUREMENT = 500;

@@ -55,12 +55,12 @@ final class EventJson {
     List<byte[]> lines(Event event, EventSubscription wanted) {
         String namespace = wanted.writtenAs();
         if (event instanceof MetricsEvent metrics) {
-            return MeasurementJson.metrics(metrics, wanted, () -> begin(namespace, event.at())).stream()
+            return MetricsJson.metrics(metrics, wanted, () -> begin(namespace, event.at())).stream()
                     .map(EventJson::bytes)
                     .toList();
         }
         if (event instanceof UsageEvent usage) {
-            return MeasurementJson.usage(usage, wanted, () -> begin(namespace, event.at())).stream()
+            return MetricsJson.usage(usage, wanted, () -> begin(namespace, event.at())).stream()
                     .map(EventJson::bytes)
                     .toList();
         }

@@ -14,8 +14,8 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.policy.ApiSessionRights;
-import io.zitipekko.actors.model.policy.TokenRight;
+import io.zitipekko.actors.model.policy.ApiSessionValidity;
+import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
@@ -23,7 +23,7 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.Sessions;
-import io.zitipekko.actors.model.view.Leftovers;
+import io.zitipekko.actors.model.view.Orphans;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.ServiceSessionClaims;
 import io.zitipekko.actors.token.ServiceSessionTokens;
@@ -286,7 +286,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
         }
         // Tell routers at once about all sessions that ended with a deleted entity, although later commits remove them.
         Set<String> removedSessions = new LinkedHashSet<>();
-        for (Entity ended : Leftovers.ended(commit)) {
+        for (Entity ended : Orphans.ended(commit)) {
             if (ended instanceof ApiSession session) {
                 removed.put(session.id().value(), session);
             } else if (ended instanceof Session session) {
@@ -324,8 +324,8 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
      */
     private static boolean usable(ModelView view, ApiSession session) {
         return !session.forManagement()
-                && Leftovers.stands(view, ApiSessions.TYPE, session)
-                && ApiSessionRights.factorsGiven(view, session);
+                && Orphans.stands(view, ApiSessions.TYPE, session)
+                && ApiSessionValidity.factorsGiven(view, session);
     }
 
     /** The existing sessions that a commit changed, including those whose required factors changed. */
@@ -479,8 +479,8 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
      */
     private boolean stands(ServiceSessionClaims claims) {
         return claims.legacy()
-                ? Leftovers.standing(view, Sessions.TYPE, claims.sessionId()).isPresent()
-                : new TokenRight(
+                ? Orphans.standing(view, Sessions.TYPE, claims.sessionId()).isPresent()
+                : new TokenAccess(
                                 List.of(claims.sessionId().value()),
                                 claims.apiSessionId(),
                                 claims.identityId(),
@@ -492,7 +492,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     /** OpenZiti's routers since 1.7 name a session by its id, and only those of legacy API sessions, which are stored. */
     private boolean stands(String id) {
         return EntityId.isPossible(id)
-                && Leftovers.standing(view, Sessions.TYPE, new SessionId(id)).isPresent();
+                && Orphans.standing(view, Sessions.TYPE, new SessionId(id)).isPresent();
     }
 
     private Optional<ServiceSessionClaims> claims(String token) {

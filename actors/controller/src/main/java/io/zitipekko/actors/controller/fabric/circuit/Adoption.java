@@ -36,21 +36,21 @@ final class Adoption {
      * @param late whether the routers had enough time to return
      * @param ask completes with a router's circuits; empty without a usable answer
      */
-    static CompletionStage<List<CircuitNews>> confirm(
+    static CompletionStage<List<CircuitUpdate>> confirm(
             FabricState state,
-            List<CircuitNews> orphans,
+            List<CircuitUpdate> orphans,
             boolean late,
             Function<RouterId, CompletionStage<Optional<RouterCircuits>>> ask) {
         Map<RouterId, CompletableFuture<Optional<RouterCircuits>>> answers = new HashMap<>();
-        for (CircuitNews orphan : orphans) {
+        for (CircuitUpdate orphan : orphans) {
             for (RouterId end : ends(orphan.toStatus())) {
                 answers.computeIfAbsent(end, router -> ask.apply(router).toCompletableFuture());
             }
         }
         return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
                 .thenApply(done -> {
-                    List<CircuitNews> confirmed = new ArrayList<>();
-                    for (CircuitNews orphan : orphans) {
+                    List<CircuitUpdate> confirmed = new ArrayList<>();
+                    for (CircuitUpdate orphan : orphans) {
                         boolean lost = false;
                         boolean closed = false;
                         Set<RouterId> silent = new HashSet<>();
@@ -98,18 +98,18 @@ final class Adoption {
     }
 
     /** Such a circuit must get no new route: with it, a router that has both ends would dial the host again. */
-    private static boolean hasClosedEnd(RouterCircuits circuits, CircuitNews orphan, Instant now) {
+    private static boolean hasClosedEnd(RouterCircuits circuits, CircuitUpdate orphan, Instant now) {
         return circuits.hasClosedEnd(orphan.toEnds().plan(), Instant.ofEpochMilli(orphan.createdAt()), now);
     }
 
-    private static void drop(FabricState state, CircuitNews orphan, boolean now) {
+    private static void drop(FabricState state, CircuitUpdate orphan, boolean now) {
         CircuitStatus status = orphan.toStatus();
         status.nodes().forEach(router -> state.unroutes().unroute(router, status.id(), now));
         state.circuits().tellClosed(status.id(), orphan.adoptions());
     }
 
     /** The actor of an adopted circuit. */
-    static Behavior<CircuitActor.Command> adopt(FabricState state, CircuitNews orphan) {
+    static Behavior<CircuitActor.Command> adopt(FabricState state, CircuitUpdate orphan) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Optional<CircuitDial> dial = orphan.toDial(state.model().view());
             if (dial.isEmpty()) {
@@ -129,7 +129,7 @@ final class Adoption {
             if (!isAsBefore(state, orphan.owner(), ends.plan().path())) {
                 context.getSelf().tell(CircuitActor.TakeOver.INSTANCE);
             }
-            CircuitRights.lost(entry, state.model().view(), state.now())
+            CircuitAccess.lost(entry, state.model().view(), state.now())
                     .ifPresent(reason -> context.getSelf().tell(new CircuitActor.Remove(true, reason)));
             return OpenCircuit.create(state, timers, entry, dial.get(), ends.plan(), status);
         }));

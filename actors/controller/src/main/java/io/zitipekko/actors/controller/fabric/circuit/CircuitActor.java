@@ -19,7 +19,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.SessionRight;
+import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;
@@ -147,7 +147,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private int attempt;
     private int looks;
     private @Nullable RoutePlan plan;
-    private Optional<SessionRight> hostedBy = Optional.empty();
+    private Optional<SessionAccess> hostedBy = Optional.empty();
     private PeerData strategyData = PeerData.EMPTY;
     private PeerData egressData = PeerData.EMPTY;
     private CircuitSockets sockets = CircuitSockets.UNKNOWN;
@@ -224,7 +224,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             ModelView now = state.model().view();
             Optional<String> lost = now == admittedBy && dial.right().isPresent()
                     ? Optional.empty()
-                    : CircuitRights.lost(entry, now, state.now());
+                    : CircuitAccess.lost(entry, now, state.now());
             if (lost.isPresent()) {
                 state.circuits().release(id, entry);
                 state.events().publish(ingress.refusal(state.now(), PolicyType.DIAL, dial.parties(), lost.get()));
@@ -511,7 +511,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         span.end();
         Behavior<Command> open = OpenCircuit.create(state, timers, entry, dial, plan(), status);
         state.events().publish(CircuitEvents.created(now, status, dial, plan(), cost, Duration.between(arrived, now)));
-        CircuitRights.lost(entry, state.model().view(), now)
+        CircuitAccess.lost(entry, state.model().view(), now)
                 .ifPresent(reason -> getContext().getSelf().tell(new Remove(true, reason)));
         if (!ingress.reply(Lane.HIGH, request, answer)) {
             // The requesting router has disconnected, so nobody would ever close the circuit.

@@ -20,7 +20,7 @@ public final class CircuitRecords {
     /** Time in which circuits from before an upgrade may still be in use. Routers are upgraded sooner, which ends them. */
     private static final Duration EARLIER_LAST = Duration.ofDays(7);
 
-    private final Map<CircuitId, CircuitNews> byId = new ConcurrentHashMap<>();
+    private final Map<CircuitId, CircuitUpdate> byId = new ConcurrentHashMap<>();
     private final Map<String, Set<CircuitId>> byOwner = new ConcurrentHashMap<>();
     /** The remembered circuits that nobody has told of since the restart. */
     private final Set<CircuitId> remembered = ConcurrentHashMap.newKeySet();
@@ -28,12 +28,12 @@ public final class CircuitRecords {
     private volatile boolean othersWentOn;
     private volatile Optional<Instant> missesBefore = Optional.empty();
 
-    public Optional<CircuitNews> get(CircuitId id) {
+    public Optional<CircuitUpdate> get(CircuitId id) {
         return Optional.ofNullable(byId.get(id));
     }
 
     /** All circuits, as a live view. */
-    public Collection<CircuitNews> all() {
+    public Collection<CircuitUpdate> all() {
         return Collections.unmodifiableCollection(byId.values());
     }
 
@@ -56,8 +56,8 @@ public final class CircuitRecords {
     }
 
     /** Adds circuits from before a restart. They stay until a controller tells better. */
-    synchronized void restore(Collection<CircuitNews> before) {
-        for (CircuitNews news : before) {
+    synchronized void restore(Collection<CircuitUpdate> before) {
+        for (CircuitUpdate news : before) {
             boolean told = byId.containsKey(news.circuitId());
             take(news);
             if (!told) {
@@ -91,7 +91,7 @@ public final class CircuitRecords {
         return Set.copyOf(byOwner.keySet());
     }
 
-    public List<CircuitNews> ofOwner(String owner) {
+    public List<CircuitUpdate> ofOwner(String owner) {
         return byOwner.getOrDefault(owner, Set.of()).stream()
                 .map(byId::get)
                 .filter(Objects::nonNull)
@@ -99,10 +99,10 @@ public final class CircuitRecords {
     }
 
     /** Keeps the news unless later ones are known. */
-    public synchronized void take(CircuitNews news) {
+    public synchronized void take(CircuitUpdate news) {
         CircuitId id = news.circuitId();
         remembered.remove(id);
-        CircuitNews known = byId.get(id);
+        CircuitUpdate known = byId.get(id);
         if (known == null || news.isAfter(known)) {
             remove(id, Integer.MAX_VALUE);
             byId.put(id, news);
@@ -113,7 +113,7 @@ public final class CircuitRecords {
 
     /** The circuit is closed, unless it has been adopted more often than that. */
     public synchronized void remove(CircuitId id, int adoptions) {
-        CircuitNews known = byId.get(id);
+        CircuitUpdate known = byId.get(id);
         if (known != null && known.adoptions() <= adoptions) {
             byId.remove(id);
             remembered.remove(id);

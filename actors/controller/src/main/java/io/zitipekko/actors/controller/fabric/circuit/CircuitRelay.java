@@ -59,7 +59,7 @@ public final class CircuitRelay {
 
     /** Ends a circuit that nobody has adopted yet. */
     private boolean endWithoutOwner(CircuitId circuit, boolean now) {
-        Optional<CircuitNews> orphan = state.others().circuits().get(circuit).filter(news -> !isReached(news.owner()));
+        Optional<CircuitUpdate> orphan = state.others().circuits().get(circuit).filter(news -> !isReached(news.owner()));
         orphan.ifPresent(news -> {
             news.toStatus().nodes().forEach(router -> state.unroutes().unroute(router, circuit, now));
             state.circuits().tellClosed(circuit, news.adoptions());
@@ -91,7 +91,7 @@ public final class CircuitRelay {
     }
 
     private boolean toOwner(CircuitId circuit, ControllerMessage message) {
-        Optional<CircuitNews> known = state.others().circuits().get(circuit);
+        Optional<CircuitUpdate> known = state.others().circuits().get(circuit);
         known.ifPresent(news -> cluster.tell(news.owner(), message));
         return known.isPresent();
     }

@@ -7,8 +7,8 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
-import io.zitipekko.actors.model.policy.LostRights;
-import io.zitipekko.actors.model.policy.SessionRight;
+import io.zitipekko.actors.model.policy.LostAccess;
+import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +32,7 @@ public final class CircuitTable {
      *
      * @param hostedBy empty for terminators without an SDK
      */
-    public record Ends(RoutePlan plan, Optional<SessionRight> hostedBy) {
+    public record Ends(RoutePlan plan, Optional<SessionAccess> hostedBy) {
         /** The host's router. */
         RouterId router() {
             return plan.path().egress();
@@ -212,7 +212,7 @@ public final class CircuitTable {
     }
 
     /** The circuits that may depend on the lost rights, each once. */
-    public Collection<Entry> concerning(LostRights lost) {
+    public Collection<Entry> concerning(LostAccess lost) {
         if (lost.everything()) {
             return List.copyOf(byId.values());
         }
@@ -237,19 +237,19 @@ public final class CircuitTable {
     }
 
     /** An open circuit in its form for other controllers. */
-    public Optional<CircuitNews> news(CircuitId id, String owner) {
+    public Optional<CircuitUpdate> news(CircuitId id, String owner) {
         return get(id).flatMap(entry -> news(entry, owner));
     }
 
     /** All open circuits in their form for other controllers. */
-    public List<CircuitNews> news(String owner) {
+    public List<CircuitUpdate> news(String owner) {
         return byId.values().stream()
                 .flatMap(entry -> news(entry, owner).stream())
                 .toList();
     }
 
-    private static Optional<CircuitNews> news(Entry entry, String owner) {
-        return entry.status().flatMap(status -> entry.ends().map(ends -> CircuitNews.of(owner, entry, status, ends)));
+    private static Optional<CircuitUpdate> news(Entry entry, String owner) {
+        return entry.status().flatMap(status -> entry.ends().map(ends -> CircuitUpdate.of(owner, entry, status, ends)));
     }
 
     /**
@@ -257,7 +257,7 @@ public final class CircuitTable {
      *
      * @return false if this controller remains the owner
      */
-    public boolean yieldsTo(CircuitNews told, String self) {
+    public boolean yieldsTo(CircuitUpdate told, String self) {
         Optional<Entry> own = get(told.circuitId());
         if (own.isEmpty()) {
             return true;

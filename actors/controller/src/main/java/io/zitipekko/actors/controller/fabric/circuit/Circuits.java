@@ -18,7 +18,7 @@ import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.LostRights;
+import io.zitipekko.actors.model.policy.LostAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.transport.channel.Lane;
@@ -88,7 +88,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
      *
      * @param late whether the routers at their ends had enough time to return
      */
-    public record Adopt(List<CircuitNews> orphans, boolean late) implements Command {}
+    public record Adopt(List<CircuitUpdate> orphans, boolean late) implements Command {}
 
     /**
      * Looks for adopted circuits that have closed. OpenZiti's routers report that to a circuit's first owner only, which may
@@ -98,7 +98,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
         INSTANCE
     }
 
-    private record Confirmed(List<CircuitNews> asked, List<CircuitNews> orphans) implements Command {}
+    private record Confirmed(List<CircuitUpdate> asked, List<CircuitUpdate> orphans) implements Command {}
 
     private record AskWhatIsLeft(ConnectedRouter router) implements Command {}
 
@@ -284,7 +284,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     }
 
     private Behavior<Command> adopt(Adopt adopt) {
-        List<CircuitNews> orphans =
+        List<CircuitUpdate> orphans =
                 adopt.orphans().stream().filter(o -> adopting.add(o.id())).toList();
         if (!orphans.isEmpty()) {
             getContext()
@@ -300,7 +300,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
 
     private Behavior<Command> confirmed(Confirmed confirmed) {
         confirmed.asked().forEach(orphan -> adopting.remove(orphan.id()));
-        for (CircuitNews orphan : confirmed.orphans()) {
+        for (CircuitUpdate orphan : confirmed.orphans()) {
             getContext().watch(getContext().spawnAnonymous(Adoption.adopt(state, orphan)));
         }
         if (!confirmed.orphans().isEmpty()) {
@@ -368,8 +368,8 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
 
     private Behavior<Command> committed(Committed committed) {
         ModelView view = committed.commit().after();
-        for (CircuitTable.Entry entry : state.circuits().concerning(LostRights.of(committed.commit()))) {
-            CircuitRights.lost(entry, view, state.now())
+        for (CircuitTable.Entry entry : state.circuits().concerning(LostAccess.of(committed.commit()))) {
+            CircuitAccess.lost(entry, view, state.now())
                     .ifPresent(reason -> entry.actor().tell(new CircuitActor.Remove(true, reason)));
         }
         return this;

@@ -35,7 +35,7 @@ public final class KnownCircuits {
     }
 
     /** Empty for a circuit that has ended. */
-    public Optional<CircuitNews> get(CircuitId id) {
+    public Optional<CircuitUpdate> get(CircuitId id) {
         return circuits.news(id, self).or(() -> orphans.get(id));
     }
 
@@ -43,7 +43,7 @@ public final class KnownCircuits {
      * Remembers circuits from before a restart. Call it before routers can connect: they are asked which circuits they still
      * have.
      */
-    public void restore(Collection<CircuitNews> before) {
+    public void restore(Collection<CircuitUpdate> before) {
         orphans.restore(before);
     }
 

@@ -31,7 +31,7 @@ public final class ConnectedRouter {
     private static final long READS_WITHIN_MILLIS = 250;
 
     private final Channel channel;
-    private final Inflow inflow;
+    private final ReadThrottle inflow;
     private final PeerIdentity peer;
     private volatile RouterStatus status;
     private volatile boolean dismissed;
@@ -42,7 +42,7 @@ public final class ConnectedRouter {
      */
     public ConnectedRouter(Channel channel, PeerIdentity peer, RouterStatus status) {
         this.channel = Objects.requireNonNull(channel, "channel");
-        this.inflow = new Inflow(channel);
+        this.inflow = new ReadThrottle(channel);
         this.peer = Objects.requireNonNull(peer, "peer");
         this.status = status;
     }
@@ -67,7 +67,7 @@ public final class ConnectedRouter {
     }
 
     /** The received messages that wait for the {@link RouterActor}. */
-    Inflow inflow() {
+    ReadThrottle inflow() {
         return inflow;
     }
 
@@ -161,7 +161,7 @@ public final class ConnectedRouter {
     public AccessRefused refusal(Instant at, PolicyType use, Parties parties, String reason) {
         return new AccessRefused(
                 at,
-                use == PolicyType.DIAL ? AccessRefused.Door.CIRCUIT : AccessRefused.Door.TERMINATOR,
+                use == PolicyType.DIAL ? AccessRefused.RequestKind.CIRCUIT : AccessRefused.RequestKind.TERMINATOR,
                 parties.identity().map(identity -> "identity " + identity).orElse("router " + id()),
                 remoteAddress(),
                 use + " service " + (parties.service().isEmpty() ? "(unknown)" : parties.service()),

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ConnectedRouters {
     private final Map<RouterId, ConnectedRouter> byId = new ConcurrentHashMap<>();
-    private final Dismissals dismissals = new Dismissals();
+    private final RevokedRouters dismissals = new RevokedRouters();
     private final Runnable onChange;
 
     /** @param onChange called after a router has connected or disconnected */
@@ -28,7 +28,7 @@ public final class ConnectedRouters {
     }
 
     /** The routers that may not connect any more. */
-    Dismissals dismissals() {
+    RevokedRouters dismissals() {
         return dismissals;
     }
 

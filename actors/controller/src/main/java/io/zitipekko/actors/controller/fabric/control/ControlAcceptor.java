@@ -41,7 +41,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * Decides which routers may have a control channel (protocol/03 sections 6.2 and 16). Checks each underlay completely:
  * its leaf needs a path to a trusted authority and the fingerprint that the named router has enrolled. The router must
- * be enabled and not connected yet. A router that does not know of its {@link Dismissals dismissal} learns it on a
+ * be enabled and not connected yet. A router that does not know of its {@link RevokedRouters dismissal} learns it on a
  * channel that serves for nothing else. The type in the hello makes no difference. Only connections of a controllers' mesh
  * are refused, because this class does not serve them.
  */
@@ -105,7 +105,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
             state.events()
                     .publish(new AccessRefused(
                             state.now(),
-                            AccessRefused.Door.CONTROL,
+                            AccessRefused.RequestKind.CONTROL,
                             "router " + claimed,
                             peer.remoteAddress(),
                             "control connection",

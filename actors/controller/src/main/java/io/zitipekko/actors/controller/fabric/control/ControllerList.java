@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.control;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.cluster.FormerControllers;
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.fabric.FabricState;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Change;
@@ -95,7 +95,7 @@ public final class ControllerList {
 
     /** The list as {@code cluster} sees it, with the names of removed controllers in a header. */
     public static Message message(ControllerCluster cluster, ModelView view) {
-        List<String> removed = FormerControllers.refusedIn(view).stream()
+        List<String> removed = RemovedMembers.refusedIn(view).stream()
                 .sorted(Comparator.comparing(
                                 (RemovedController one) -> one.meta().updatedAt())
                         .reversed())

@@ -15,7 +15,7 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.LostRights;
+import io.zitipekko.actors.model.policy.LostAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.transport.channel.Channel;
@@ -316,7 +316,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         if (routersChanged) {
             state.topologyChanged();
         }
-        LostRights lost = LostRights.of(commit);
+        LostAccess lost = LostAccess.of(commit);
         if (!lost.isEmpty()) {
             state.terminators().soft().recheck(commit.after(), lost).forEach(this::tellLost);
             logBarred(commit, lost);
@@ -325,7 +325,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
     }
 
     /** Nobody else tells an operator why dials ignore a terminator that all lists show. */
-    private void logBarred(Model.Commit commit, LostRights lost) {
+    private void logBarred(Model.Commit commit, LostAccess lost) {
         List<Terminator> barred = state.terminators().soft().barred(commit, lost);
         for (Terminator terminator : barred.subList(0, Math.min(MOST_LOGGED, barred.size()))) {
             LOG.warn(

@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.fabric.peer;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.circuit.CircuitNews;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRecords;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -103,7 +103,7 @@ final class CircuitSharing {
         });
     }
 
-    void addChanges(NewsBatches batches) {
+    void addChanges(UpdateBatches batches) {
         changed.forEach((id, adoptions) -> {
             if (changed.remove(id, adoptions)) {
                 settle(id, adoptions);
@@ -111,7 +111,7 @@ final class CircuitSharing {
                         .news(id, cluster.self())
                         .ifPresentOrElse(
                                 news -> batches.room(news.size()).circuits.add(news),
-                                () -> batches.room(60).closed.add(new FabricNews.Closed(id.value(), adoptions)));
+                                () -> batches.room(60).closed.add(new FabricUpdate.Closed(id.value(), adoptions)));
             }
         });
     }
@@ -127,31 +127,31 @@ final class CircuitSharing {
      * The circuits of this controller and of absent ones, which cannot tell of them any more. The asking controller may have
      * restarted, so it also gets its own. This one may not have taken back all of its own yet.
      */
-    List<Consumer<NewsBatches>> all(String asking) {
+    List<Consumer<UpdateBatches>> all(String asking) {
         Set<String> present = new HashSet<>();
         cluster.members().stream().filter(ClusterMember::connected).forEach(member -> present.add(member.id()));
         present.remove(asking);
         present.remove(cluster.self());
-        Stream<Supplier<Optional<CircuitNews>>> own = state.circuits().news(cluster.self()).stream()
-                .map(CircuitNews::circuitId)
+        Stream<Supplier<Optional<CircuitUpdate>>> own = state.circuits().news(cluster.self()).stream()
+                .map(CircuitUpdate::circuitId)
                 .map(id -> () -> state.circuits().news(id, cluster.self()));
-        Stream<Supplier<Optional<CircuitNews>>> absentOnes = records.all().stream()
+        Stream<Supplier<Optional<CircuitUpdate>>> absentOnes = records.all().stream()
                 .filter(news -> !present.contains(news.owner()))
-                .map(CircuitNews::circuitId)
+                .map(CircuitUpdate::circuitId)
                 .map(id -> () -> records.get(id));
         return Stream.concat(own, absentOnes)
-                .<Consumer<NewsBatches>>map(circuit -> batches -> circuit.get()
+                .<Consumer<UpdateBatches>>map(circuit -> batches -> circuit.get()
                         .ifPresent(news -> batches.room(news.size()).circuits.add(news)))
                 .toList();
     }
 
     /** @param complete whether the sender has told everything now */
-    void apply(String from, FabricNews news, boolean complete) {
+    void apply(String from, FabricUpdate news, boolean complete) {
         if (news.whole() && news.partNumber() == 0) {
             listed.put(from, new HashSet<>());
         }
         Set<CircuitId> told = listed.getOrDefault(from, new HashSet<>());
-        for (CircuitNews circuit : news.circuits()) {
+        for (CircuitUpdate circuit : news.circuits()) {
             if (state.circuits().yieldsTo(circuit, cluster.self())) {
                 records.take(circuit);
             }
@@ -159,7 +159,7 @@ final class CircuitSharing {
                 told.add(circuit.circuitId());
             }
         }
-        for (FabricNews.Closed closed : news.closed()) {
+        for (FabricUpdate.Closed closed : news.closed()) {
             records.remove(new CircuitId(closed.id()), closed.adoptions());
         }
         if (complete) {
@@ -210,7 +210,7 @@ final class CircuitSharing {
                         .map(ClusterMember::id)
                         .sorted()
                         .toList();
-                CircuitHeirs decision = new CircuitHeirs(owner, heirs);
+                CircuitTakeover decision = new CircuitTakeover(owner, heirs);
                 cluster.tellOthers(decision);
                 inherit(decision);
             }
@@ -218,8 +218,8 @@ final class CircuitSharing {
     }
 
     /** After a restart, the routers must have time to report the links. Otherwise circuits would move without need. */
-    private void takeBack(List<CircuitNews> own, boolean late) {
-        List<CircuitNews> ready = own.stream()
+    private void takeBack(List<CircuitUpdate> own, boolean late) {
+        List<CircuitUpdate> ready = own.stream()
                 .filter(circuit -> late || circuit.toStatus().links().stream().allMatch(state.links()::isUsable))
                 .toList();
         if (!ready.isEmpty()) {
@@ -235,8 +235,8 @@ final class CircuitSharing {
         return true;
     }
 
-    void inherit(CircuitHeirs decision) {
-        List<CircuitNews> mine = records.ofOwner(decision.owner()).stream()
+    void inherit(CircuitTakeover decision) {
+        List<CircuitUpdate> mine = records.ofOwner(decision.owner()).stream()
                 .filter(circuit -> !circuit.nodes().isEmpty()
                         && decision.heirOf(circuit.circuitId()).equals(cluster.self()))
                 .toList();

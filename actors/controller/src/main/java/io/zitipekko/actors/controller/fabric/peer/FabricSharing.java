@@ -29,8 +29,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the other controllers of the routers, soft terminators, changed links and circuits of this one ({@link OwnNews}),
- * and takes over their news ({@link HeardNews}). {@link SoftTerminators} and {@link CircuitSharing} have the rules.
+ * Tells the other controllers of the routers, soft terminators, changed links and circuits of this one ({@link UpdatePublisher}),
+ * and takes over their news ({@link ReceivedUpdates}). {@link SoftTerminators} and {@link CircuitSharing} have the rules.
  *
  * <p>Each batch of news has a number. A controller that misses one, or has just started, asks the sender for everything.
  * It asks again after each second without a part of the answer, until the last part has arrived. Without other
@@ -46,13 +46,13 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
     /** The messages of this actor. */
     public sealed interface Command {}
 
-    private record Told(String from, FabricNews news) implements Command {}
+    private record Told(String from, FabricUpdate news) implements Command {}
 
     private record Wanted(String from) implements Command {}
 
     private record Received(String from, int parts) implements Command {}
 
-    private record Inherited(CircuitHeirs decision) implements Command {}
+    private record Inherited(CircuitTakeover decision) implements Command {}
 
     private record Reachable(String controller) implements Command {}
 
@@ -81,8 +81,8 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
     private final ControllerCluster cluster;
     private final OtherControllers others;
     private final CircuitSharing circuits;
-    private final OwnNews own;
-    private final HeardNews heard;
+    private final UpdatePublisher own;
+    private final ReceivedUpdates heard;
     private final TimerScheduler<Command> timers;
     private final Instant started;
     private final Map<RouterId, Instant> missing = new HashMap<>();
@@ -98,7 +98,7 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
             ActorRef<ApiSessionPublisher.Command> apiSessions) {
         Behavior<Command> behavior = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             CircuitSharing sharing = new CircuitSharing(state, cluster, circuits);
-            HeardNews heard = new HeardNews(state, cluster, routers, links, apiSessions, sharing);
+            ReceivedUpdates heard = new ReceivedUpdates(state, cluster, routers, links, apiSessions, sharing);
             return new FabricSharing(context, timers, state, cluster, heard, sharing);
         }));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
@@ -109,14 +109,14 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
             TimerScheduler<Command> timers,
             FabricState state,
             ControllerCluster cluster,
-            HeardNews heard,
+            ReceivedUpdates heard,
             CircuitSharing circuits) {
         super(context);
         this.state = state;
         this.cluster = cluster;
         this.others = state.others();
         this.circuits = circuits;
-        this.own = new OwnNews(state, cluster, circuits);
+        this.own = new UpdatePublisher(state, cluster, circuits);
         this.heard = heard;
         this.timers = timers;
         this.started = state.now();
@@ -138,10 +138,10 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
             }
             changed(self, () -> circuits.changed(id, adoptions));
         });
-        cluster.receive(CircuitHeirs.class, (from, decision) -> self.tell(new Inherited(decision)));
-        cluster.receive(FabricNews.class, (from, news) -> self.tell(new Told(from, news)));
-        cluster.receive(NewsWanted.class, (from, wanted) -> self.tell(new Wanted(from)));
-        cluster.receive(NewsReceived.class, (from, received) -> self.tell(new Received(from, received.parts())));
+        cluster.receive(CircuitTakeover.class, (from, decision) -> self.tell(new Inherited(decision)));
+        cluster.receive(FabricUpdate.class, (from, news) -> self.tell(new Told(from, news)));
+        cluster.receive(SyncRequest.class, (from, wanted) -> self.tell(new Wanted(from)));
+        cluster.receive(SyncAck.class, (from, received) -> self.tell(new Received(from, received.parts())));
         cluster.onReachable(controller -> self.tell(new Reachable(controller)));
         timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
         if (!others.present()) {

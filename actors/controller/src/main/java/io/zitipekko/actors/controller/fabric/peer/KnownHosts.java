@@ -40,7 +40,7 @@ public final class KnownHosts {
                         known -> known.version() * 31 + known.terminator().id().hashCode())
                 .sum();
         return hosts
-                + links().stream().mapToLong(FabricNews.ChangedLink::hashCode).sum()
+                + links().stream().mapToLong(FabricUpdate.ChangedLink::hashCode).sum()
                 + quiesced().stream()
                         .mapToLong(mark -> mark.version() * 31 + mark.router().hashCode())
                         .sum();
@@ -50,20 +50,20 @@ public final class KnownHosts {
      * The latest words about all routers that were ever quiesced, in the order of their ids. An older file of another
      * controller must not count more.
      */
-    public List<FabricNews.Quiesced> quiesced() {
+    public List<FabricUpdate.Quiesced> quiesced() {
         return routers.marks().entrySet().stream()
                 .filter(mark ->
                         model.view().get(EdgeRouters.TYPE, mark.getKey()).isPresent())
-                .map(mark -> new FabricNews.Quiesced(
+                .map(mark -> new FabricUpdate.Quiesced(
                         mark.getKey().value(),
                         mark.getValue().quiesced(),
                         mark.getValue().version()))
-                .sorted(Comparator.comparing(FabricNews.Quiesced::router))
+                .sorted(Comparator.comparing(FabricUpdate.Quiesced::router))
                 .toList();
     }
 
     /** Remembers the routers that were quiesced before a restart. */
-    public void quiesce(List<FabricNews.Quiesced> marks) {
+    public void quiesce(List<FabricUpdate.Quiesced> marks) {
         marks.forEach(
                 mark -> routers.take(new RouterId(mark.router()), new QuiescedRouters.Mark(mark.on(), mark.version())));
     }
@@ -72,15 +72,15 @@ public final class KnownHosts {
      * The links that an operator has ever changed, in the order of their ids. Those that were changed back are among them,
      * because an older file of another controller must not count more.
      */
-    public List<FabricNews.ChangedLink> links() {
+    public List<FabricUpdate.ChangedLink> links() {
         return links.all().entrySet().stream()
-                .map(link -> FabricNews.ChangedLink.of(link.getKey(), link.getValue()))
-                .sorted(Comparator.comparing(FabricNews.ChangedLink::link))
+                .map(link -> FabricUpdate.ChangedLink.of(link.getKey(), link.getValue()))
+                .sorted(Comparator.comparing(FabricUpdate.ChangedLink::link))
                 .toList();
     }
 
     /** Remembers the settings of links from before a restart. Call it before routers can connect. */
-    public void change(List<FabricNews.ChangedLink> changed) {
+    public void change(List<FabricUpdate.ChangedLink> changed) {
         changed.forEach(link -> link.addTo(links));
     }
 
@@ -88,17 +88,17 @@ public final class KnownHosts {
         return terminators.all().size();
     }
 
-    public List<HostedNews> all() {
-        return terminators.all().stream().map(HostedNews::of).toList();
+    public List<TerminatorUpdate> all() {
+        return terminators.all().stream().map(TerminatorUpdate::of).toList();
     }
 
     /**
      * Remembers hosts from before a restart, except those without a right. Call it before routers can connect: each router
      * is asked about its terminators when it connects, and those that it no longer has are removed.
      */
-    public void restore(List<HostedNews> hosts) {
+    public void restore(List<TerminatorUpdate> hosts) {
         List<TerminatorId> restored = new ArrayList<>();
-        for (HostedNews host : hosts) {
+        for (TerminatorUpdate host : hosts) {
             try {
                 Announced known = host.toAnnounced();
                 terminators.take(known);

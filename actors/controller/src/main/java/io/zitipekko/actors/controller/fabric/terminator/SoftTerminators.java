@@ -12,8 +12,8 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.policy.LostRights;
-import io.zitipekko.actors.model.policy.SessionRight;
+import io.zitipekko.actors.model.policy.LostAccess;
+import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
@@ -85,7 +85,7 @@ public final class SoftTerminators {
      * @param by the sessions of the SDK that hosts it; null without an SDK
      * @param version order of the announcements of one terminator
      */
-    public record Announced(Terminator terminator, @Nullable SessionRight by, long version) {}
+    public record Announced(Terminator terminator, @Nullable SessionAccess by, long version) {}
 
     /** Hears of the changes that other controllers must know. Any thread calls it; it must not block. */
     public interface Listener {
@@ -139,7 +139,7 @@ public final class SoftTerminators {
      *
      * @param by the sessions of the SDK that hosts it; null without an SDK
      */
-    public Announcement announce(Terminator wanted, @Nullable SessionRight by) {
+    public Announcement announce(Terminator wanted, @Nullable SessionAccess by) {
         if (model.view().get(Terminators.TYPE, wanted.id()).isPresent()) {
             return Announcement.ID_TAKEN;
         }
@@ -283,7 +283,7 @@ public final class SoftTerminators {
     }
 
     /** The sessions of the SDK that hosts the terminator; empty without an SDK. */
-    public Optional<SessionRight> hostedBy(TerminatorId id) {
+    public Optional<SessionAccess> hostedBy(TerminatorId id) {
         return announced(id).map(Announced::by);
     }
 
@@ -438,11 +438,11 @@ public final class SoftTerminators {
      * Removes terminators that have lost their permission, and returns them. Checks only those that {@code lost} may
      * concern. The other controllers do the same.
      */
-    public List<Terminator> recheck(ModelView view, LostRights lost) {
+    public List<Terminator> recheck(ModelView view, LostAccess lost) {
         return recheck(view, suspects(lost));
     }
 
-    private Set<TerminatorId> suspects(LostRights lost) {
+    private Set<TerminatorId> suspects(LostAccess lost) {
         Set<TerminatorId> suspects = new LinkedHashSet<>();
         if (lost.everything()) {
             suspects.addAll(all.keySet());
@@ -459,7 +459,7 @@ public final class SoftTerminators {
     }
 
     /** The terminators that stay, but may not serve since this change. */
-    public List<Terminator> barred(Model.Commit commit, LostRights lost) {
+    public List<Terminator> barred(Model.Commit commit, LostAccess lost) {
         return suspects(lost).stream()
                 .flatMap(id -> get(id).stream())
                 .filter(t -> !mayServe(t, commit.after()) && mayServe(t, commit.before()))
@@ -487,7 +487,7 @@ public final class SoftTerminators {
                 || view.get(EdgeRouters.TYPE, terminator.routerId()).isEmpty()) {
             return false;
         }
-        SessionRight by = announced.by();
+        SessionAccess by = announced.by();
         IdentityId host = terminator.hostId();
         if (by == null) {
             // A tunneler announces its terminators once and does not know the policies for routers. So the terminator

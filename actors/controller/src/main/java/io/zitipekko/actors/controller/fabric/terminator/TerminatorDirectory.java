@@ -9,7 +9,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.Terminators;
-import io.zitipekko.actors.model.view.Leftovers;
+import io.zitipekko.actors.model.view.Orphans;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -120,7 +120,7 @@ public final class TerminatorDirectory {
     /** Leaves out terminators whose service or router is deleted: they themselves are deleted a little later. */
     private static List<Terminator> standing(ModelView view, Collection<Terminator> configured) {
         return configured.stream()
-                .filter(terminator -> Leftovers.stands(view, Terminators.TYPE, terminator))
+                .filter(terminator -> Orphans.stands(view, Terminators.TYPE, terminator))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 

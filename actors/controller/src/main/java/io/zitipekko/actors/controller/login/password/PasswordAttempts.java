@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.login.password;
 
 import io.zitipekko.actors.controller.work.BoundedWork;
-import io.zitipekko.actors.controller.work.Turns;
+import io.zitipekko.actors.controller.work.SerialPerKey;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
@@ -53,7 +53,7 @@ public final class PasswordAttempts {
     private final Model model;
     private final PasswordHashing passwords;
     private final InstantSource clock;
-    private final Turns<AuthenticatorId> turns = new Turns<>(WAITING, "checking of one user's passwords");
+    private final SerialPerKey<AuthenticatorId> turns = new SerialPerKey<>(WAITING, "checking of one user's passwords");
     private final ConcurrentMap<AuthenticatorId, Integer> unwritten = new ConcurrentHashMap<>();
     private final LastWrongPasswords lastWrong = new LastWrongPasswords();
 

@@ -53,7 +53,7 @@ public final class TokenGrants {
     private final Logins logins;
     private final OidcTokens tokens;
     private final IdTokens idTokens;
-    private final ShownTokens shown;
+    private final PresentedTokens shown;
     private final SessionArrivals arrivals;
     private final TokenDurations durations;
     private final SessionCertificateSigner signer;
@@ -76,7 +76,7 @@ public final class TokenGrants {
         this.tokens = new OidcTokens(signed, durations.longest(), clock);
         this.idTokens = new IdTokens(signed);
         this.arrivals = arrivals;
-        this.shown = new ShownTokens(model, tokens, clock);
+        this.shown = new PresentedTokens(model, tokens, clock);
         this.durations = durations;
         this.signer = signer;
         this.retired = retired;

@@ -6,7 +6,7 @@ import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.login.LoginReports;
-import io.zitipekko.actors.controller.login.OneTimePasswords;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.TokenAnswer;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
@@ -47,7 +47,7 @@ public final class Logins {
     private final ExternalTokens externalTokens;
     private final LoginReports reports;
     private final LoginClaims claims;
-    private final SdkNews news;
+    private final SdkInfoUpdates news;
     private final OpenLogins open;
     private final SecondFactors secondFactors;
     private final InstantSource clock;
@@ -57,7 +57,7 @@ public final class Logins {
             Model model,
             CertificateLogin certificates,
             PasswordLogin passwords,
-            OneTimePasswords oneTimePasswords,
+            TotpEnrollments oneTimePasswords,
             ExternalTokens externalTokens,
             LoginReports reports,
             InstantSource clock) {
@@ -67,7 +67,7 @@ public final class Logins {
         this.externalTokens = externalTokens;
         this.reports = reports;
         this.claims = new LoginClaims(clock);
-        this.news = new SdkNews(model, clock);
+        this.news = new SdkInfoUpdates(model, clock);
         this.open = new OpenLogins(clock);
         this.secondFactors = new SecondFactors(model, oneTimePasswords, open, reports, clock);
         this.clock = clock;

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.oidc.login;
 
 import io.zitipekko.actors.controller.login.LoginReports;
-import io.zitipekko.actors.controller.login.OneTimePasswords;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.session.token.TokenLogins;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
@@ -25,12 +25,12 @@ import java.util.concurrent.CompletionStage;
  */
 public final class SecondFactors {
     private final Model model;
-    private final OneTimePasswords passwords;
+    private final TotpEnrollments passwords;
     private final OpenLogins open;
     private final LoginReports reports;
     private final InstantSource clock;
 
-    SecondFactors(Model model, OneTimePasswords passwords, OpenLogins open, LoginReports reports, InstantSource clock) {
+    SecondFactors(Model model, TotpEnrollments passwords, OpenLogins open, LoginReports reports, InstantSource clock) {
         this.model = model;
         this.passwords = passwords;
         this.open = open;

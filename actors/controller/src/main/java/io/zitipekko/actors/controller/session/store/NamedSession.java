@@ -4,9 +4,9 @@ import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Session;
-import io.zitipekko.actors.model.policy.TokenRight;
+import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Sessions;
-import io.zitipekko.actors.model.view.Leftovers;
+import io.zitipekko.actors.model.view.Orphans;
 import io.zitipekko.actors.token.ServiceSessionClaims;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class NamedSession {
     }
 
     private static Optional<Session> stored(ModelView view, ServiceSessionClaims claims) {
-        return Leftovers.standing(view, Sessions.TYPE, claims.sessionId())
+        return Orphans.standing(view, Sessions.TYPE, claims.sessionId())
                 .filter(session -> session.apiSessionId().equals(claims.apiSessionId())
                         && session.identityId().equals(claims.identityId())
                         && session.serviceId().equals(claims.serviceId())
@@ -34,7 +34,7 @@ final class NamedSession {
     }
 
     private static Optional<Session> signed(ModelView view, ServiceSessionClaims claims) {
-        TokenRight right = new TokenRight(
+        TokenAccess right = new TokenAccess(
                 List.of(claims.sessionId().value()),
                 claims.apiSessionId(),
                 claims.identityId(),

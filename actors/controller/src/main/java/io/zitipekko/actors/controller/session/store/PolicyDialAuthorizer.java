@@ -17,10 +17,10 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.policy.ApiSessionRights;
+import io.zitipekko.actors.model.policy.ApiSessionValidity;
 import io.zitipekko.actors.model.policy.RouterRefusal;
-import io.zitipekko.actors.model.policy.SessionRight;
-import io.zitipekko.actors.model.policy.StoredRight;
+import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.StoredAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.token.InvalidTokenException;
@@ -85,7 +85,7 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         }
         Parties parties = Parties.of(owner.identity().id(), claims.serviceId().value());
         ModelView view = model.view();
-        if (owner.access().isEmpty() && !ApiSessionRights.carries(view, owner.session())) {
+        if (owner.access().isEmpty() && !ApiSessionValidity.carries(view, owner.session())) {
             return denied(parties, Refusal.INVALID_API_SESSION, "the API session lacks a one-time password");
         }
         Optional<Session> session = NamedSession.of(view, owner, claims);
@@ -127,10 +127,10 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         }
     }
 
-    private static SessionRight right(AuthenticatedSession owner, SessionId session) {
+    private static SessionAccess right(AuthenticatedSession owner, SessionId session) {
         return owner.access()
-                .<SessionRight>map(claims -> TokenSessions.right(claims, List.of(session.value())))
-                .orElseGet(() -> new StoredRight(owner.session().id(), session));
+                .<SessionAccess>map(claims -> TokenSessions.right(claims, List.of(session.value())))
+                .orElseGet(() -> new StoredAccess(owner.session().id(), session));
     }
 
     @Override
@@ -157,7 +157,7 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
                     "the access token does not belong to identity '" + said + "'");
         }
         ModelView view = model.view();
-        SessionRight right = TokenSessions.right(owner.access().orElseThrow(), List.of());
+        SessionAccess right = TokenSessions.right(owner.access().orElseThrow(), List.of());
         Optional<Service> known = view.get(Services.TYPE, service)
                 .filter(found -> right.admits(view, said, service, PolicyType.DIAL, clock.instant()));
         if (known.isEmpty()) {
@@ -176,7 +176,7 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
                 .filter(identity -> !identity.disabled(clock.instant()))
                 .isPresent();
         if (!enabled
-                || allowed.right() instanceof StoredRight stored
+                || allowed.right() instanceof StoredAccess stored
                         && apiSessions.find(stored.apiSessionId()).isEmpty()) {
             return denied(allowed.parties(), Refusal.INVALID_API_SESSION, "the API session is over");
         }

@@ -14,7 +14,7 @@ import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
-import io.zitipekko.actors.model.policy.PostureRights;
+import io.zitipekko.actors.model.policy.PostureAccess;
 import io.zitipekko.actors.model.policy.index.MemberSet;
 import io.zitipekko.actors.model.posture.PostureRule;
 import io.zitipekko.actors.model.type.ApiSessions;
@@ -208,7 +208,7 @@ public final class ServiceChanges {
                     .forEach(config -> addConfig(digest, new ConfigId(config), view));
             if (view.count(PostureChecks.TYPE) > 0) {
                 for (PolicyType type : PolicyType.values()) {
-                    ServiceRights.checks(view, identity, service, type)
+                    ServicePermissions.checks(view, identity, service, type)
                             .forEach((policy, checks) -> addChecks(digest, policy, checks, required, view));
                 }
             }
@@ -251,7 +251,7 @@ public final class ServiceChanges {
         SortedMap<String, DeviceState> devices = new TreeMap<>();
         view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.value()).stream()
                 .limit(PostureAnswers.MAX_DEVICES)
-                .forEach(session -> devices.put(session.id().value(), PostureRights.device(view, session.id())));
+                .forEach(session -> devices.put(session.id().value(), PostureAccess.device(view, session.id())));
         reported.of(identity).stream()
                 .sorted(Comparator.comparing(device -> device.session().value()))
                 .limit(PostureAnswers.MAX_DEVICES)

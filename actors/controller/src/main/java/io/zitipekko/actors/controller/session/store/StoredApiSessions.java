@@ -12,7 +12,7 @@ import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
-import io.zitipekko.actors.controller.posture.FormerAnswers;
+import io.zitipekko.actors.controller.posture.PreviousPostures;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.AuthenticationResult;
@@ -32,7 +32,7 @@ import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.ApiSessionCertificateId;
 import io.zitipekko.actors.model.id.ApiSessionId;
-import io.zitipekko.actors.model.policy.ApiSessionRights;
+import io.zitipekko.actors.model.policy.ApiSessionValidity;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureAnswers;
@@ -57,7 +57,7 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Legacy API sessions in the model. Their activity is in a table. {@link RightsKeeper} ends them. */
+/** Legacy API sessions in the model. Their activity is in a table. {@link SessionReaper} ends them. */
 public final class StoredApiSessions implements ApiSessions {
     private static final Logger LOG = LoggerFactory.getLogger(StoredApiSessions.class);
     private static final int LONGEST_TOKEN = 256;
@@ -69,7 +69,7 @@ public final class StoredApiSessions implements ApiSessions {
     private final PasswordLogin passwords;
     private final ExternalTokens externalTokens;
     private final ActivityTable activity;
-    private final FormerAnswers formerAnswers;
+    private final PreviousPostures formerAnswers;
     private final LoginReports reports;
     private final TimeOrderedIds ids;
     private final InstantSource clock;
@@ -81,7 +81,7 @@ public final class StoredApiSessions implements ApiSessions {
             PasswordLogin passwords,
             ExternalTokens externalTokens,
             ActivityTable activity,
-            FormerAnswers formerAnswers,
+            PreviousPostures formerAnswers,
             LoginReports reports,
             TimeOrderedIds ids,
             InstantSource clock) {
@@ -239,10 +239,10 @@ public final class StoredApiSessions implements ApiSessions {
     }
 
     private Optional<AuthenticatedSession> live(ModelView view, ApiSession session) {
-        boolean certificateOver = CertificateEnd.of(view, session)
+        boolean certificateOver = CertificateExpiry.of(view, session)
                 .filter(end -> !end.isAfter(clock.instant()))
                 .isPresent();
-        if (certificateOver || activity.expired(session.id()) || !ApiSessionRights.stands(view, session)) {
+        if (certificateOver || activity.expired(session.id()) || !ApiSessionValidity.stands(view, session)) {
             return Optional.empty();
         }
         return view.get(Identities.TYPE, session.identityId())

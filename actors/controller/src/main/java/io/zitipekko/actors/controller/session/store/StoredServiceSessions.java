@@ -25,7 +25,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.policy.PostureRights;
+import io.zitipekko.actors.model.policy.PostureAccess;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
@@ -97,13 +97,13 @@ public final class StoredServiceSessions implements ServiceSessions {
         Instant now = clock.instant();
         // For sessions with access tokens, the routers know the posture and check it at each dial and bind.
         boolean stored = apiSession.access().isEmpty();
-        if (stored && !PostureRights.granted(view, owner, identity.id(), service, type, now)) {
+        if (stored && !PostureAccess.granted(view, owner, identity.id(), service, type, now)) {
             Map<ServicePolicyId, Set<PostureCheckId>> failing =
-                    ServiceRights.failing(view, owner, identity.id(), service, type, now);
+                    ServicePermissions.failing(view, owner, identity.id(), service, type, now);
             postures.failed(identity.id(), failure(view, owner, service, type, failing, now));
             return CompletableFuture.completedFuture(new ServiceSessionResult.PostureFailed(service, failing));
         }
-        Set<RouterId> routers = ServiceRights.sharedRouters(view, identity.id(), service);
+        Set<RouterId> routers = ServicePermissions.sharedRouters(view, identity.id(), service);
         if (routers.isEmpty()) {
             return CompletableFuture.completedFuture(new ServiceSessionResult.NoRouters());
         }
@@ -138,7 +138,7 @@ public final class StoredServiceSessions implements ServiceSessions {
                         && view.get(Services.TYPE, named.service()).isPresent()
                         && view.policies().allows(identity, named.service(), named.type()))
                 .flatMap(named -> {
-                    Set<RouterId> routers = ServiceRights.sharedRouters(view, identity, named.service());
+                    Set<RouterId> routers = ServicePermissions.sharedRouters(view, identity, named.service());
                     // The C SDK would save the empty list, and keep it after the routers are back.
                     return routers.isEmpty()
                             ? Optional.empty()
@@ -167,7 +167,7 @@ public final class StoredServiceSessions implements ServiceSessions {
                 service,
                 view.get(Services.TYPE, service).map(Service::name).orElse(""),
                 type,
-                PostureRights.device(view, apiSession),
+                PostureAccess.device(view, apiSession),
                 policies);
     }
 
@@ -244,9 +244,9 @@ public final class StoredServiceSessions implements ServiceSessions {
                 .filter(found -> lawful(view, found));
     }
 
-    /** {@link RightsKeeper} deletes a session some milliseconds after the change that takes its right away. */
+    /** {@link SessionReaper} deletes a session some milliseconds after the change that takes its right away. */
     private boolean lawful(ModelView view, Session session) {
-        return clock.instant().isBefore(ServiceRights.lawfulUntil(view, session));
+        return clock.instant().isBefore(ServicePermissions.lawfulUntil(view, session));
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.session.store;
 import static io.zitipekko.actors.model.type.ApiSessionCertificates.BY_API_SESSION;
 import static io.zitipekko.actors.model.type.ApiSessionCertificates.TYPE;
 
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.SessionCertificateSigner;
 import io.zitipekko.actors.controller.session.SessionCertificates;
@@ -44,12 +44,12 @@ public final class StoredSessionCertificates implements SessionCertificates {
     private static final int TRIES = 5;
 
     private final Model model;
-    private final NetworkAuthority authority;
+    private final NetworkCa authority;
     private final SessionCertificateSigner signer;
     private final InstantSource clock;
 
     public StoredSessionCertificates(
-            Model model, NetworkAuthority authority, SessionCertificateSigner signer, InstantSource clock) {
+            Model model, NetworkCa authority, SessionCertificateSigner signer, InstantSource clock) {
         this.model = model;
         this.authority = authority;
         this.signer = signer;
@@ -126,7 +126,7 @@ public final class StoredSessionCertificates implements SessionCertificates {
             return CompletableFuture.completedFuture(false);
         }
         // The session ends with the certificate of its log-in. So this one must remain known.
-        if (CertificateEnd.loginCertificate(model.view(), current(session))
+        if (CertificateExpiry.loginCertificate(model.view(), current(session))
                 .filter(certificate.get().fingerprint()::equals)
                 .isPresent()) {
             return CompletableFuture.failedFuture(new ModelException(

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.session.token;
 
-import io.zitipekko.actors.controller.login.NetworkAuthority;
-import io.zitipekko.actors.controller.login.ThirdParties;
+import io.zitipekko.actors.controller.login.NetworkCa;
+import io.zitipekko.actors.controller.login.ThirdPartyCas;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.token.IssuedName;
@@ -19,9 +19,9 @@ import java.time.Instant;
  */
 final class CertificateProof {
     private final ProvedPaths network;
-    private final ThirdParties thirdParties = new ThirdParties(Ca::admitsLogIn);
+    private final ThirdPartyCas thirdParties = new ThirdPartyCas(Ca::admitsLogIn);
 
-    CertificateProof(NetworkAuthority authority) {
+    CertificateProof(NetworkCa authority) {
         this.network = new ProvedPaths(authority.rootsAndIntermediates());
     }
 

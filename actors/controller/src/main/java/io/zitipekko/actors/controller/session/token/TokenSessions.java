@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.session.token;
 
-import io.zitipekko.actors.controller.login.NetworkAuthority;
+import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.WantedConfigTypes;
 import io.zitipekko.actors.model.Model;
@@ -12,7 +12,7 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
-import io.zitipekko.actors.model.policy.TokenRight;
+import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.InvalidTokenException.Reason;
@@ -38,7 +38,7 @@ public final class TokenSessions {
     private final CertificateProof proof;
     private final InstantSource clock;
 
-    public TokenSessions(Model model, OidcTokens tokens, NetworkAuthority authority, InstantSource clock) {
+    public TokenSessions(Model model, OidcTokens tokens, NetworkCa authority, InstantSource clock) {
         this.model = model;
         this.tokens = tokens;
         this.proof = new CertificateProof(authority);
@@ -124,17 +124,17 @@ public final class TokenSessions {
     }
 
     /** The conditions for the validity of a token. */
-    public static TokenRight right(OidcClaims claims) {
+    public static TokenAccess right(OidcClaims claims) {
         return right(claims, List.of());
     }
 
     /** The same, with other tokens that must not be revoked either. */
-    public static TokenRight right(OidcClaims claims, List<String> otherTokens) {
+    public static TokenAccess right(OidcClaims claims, List<String> otherTokens) {
         List<String> credentials = Stream.concat(
                         Stream.of(claims.authenticatorId(), claims.vouchedBy()).filter(Objects::nonNull),
                         TokenLogins.signers(claims).map(ExternalJwtSignerId::value))
                 .toList();
-        return new TokenRight(
+        return new TokenAccess(
                 Stream.concat(Stream.of(claims.tokenId()), otherTokens.stream()).toList(),
                 claims.apiSessionId(),
                 claims.identityId(),

@@ -240,7 +240,7 @@ class EventOutputTest {
                     false));
             bus.publish(new AccessRefused(
                     NOW,
-                    AccessRefused.Door.CONTROL,
+                    AccessRefused.RequestKind.CONTROL,
                     "router r1",
                     "127.0.0.1:1",
                     "control connection",

@@ -4,8 +4,8 @@ import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.policy.SessionRight;
-import io.zitipekko.actors.model.policy.StoredRight;
+import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.StoredAccess;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.util.LinkedHashMap;
@@ -30,7 +30,7 @@ public record CircuitDial(
         String clientId,
         String clientTag,
         Optional<IdentityId> identity,
-        Optional<SessionRight> right,
+        Optional<SessionAccess> right,
         Optional<CircuitId> requestedId) {
 
     public Parties parties() {
@@ -73,7 +73,7 @@ public record CircuitDial(
         fields.put("attemptNumber", Integer.toString(attempt + 1));
         right.ifPresent(by -> {
             fields.put("apiSessionId", by.apiSessionId().value());
-            if (by instanceof StoredRight stored) {
+            if (by instanceof StoredAccess stored) {
                 fields.put("sessionId", stored.session().value());
             }
         });

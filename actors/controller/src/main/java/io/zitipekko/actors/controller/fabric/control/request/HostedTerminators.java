@@ -20,7 +20,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.RouterRefusal;
-import io.zitipekko.actors.model.policy.SessionRight;
+import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
@@ -185,7 +185,7 @@ public final class HostedTerminators implements ControlRequests.Subject {
      * @param repeated whether the router says that it repeats an announcement
      */
     private @Nullable Refusal announce(
-            ConnectedRouter router, Terminator announced, @Nullable SessionRight by, boolean repeated) {
+            ConnectedRouter router, Terminator announced, @Nullable SessionAccess by, boolean repeated) {
         Terminator terminator = repeated || repeats(router) ? withKnownRank(announced) : announced;
         int details = details(terminator);
         if (details > MAX_DETAILS) {

@@ -160,7 +160,7 @@ public final class RouterRequests implements ControlRequests.Subject {
         state.events()
                 .publish(new AccessRefused(
                         state.now(),
-                        AccessRefused.Door.CONTROL,
+                        AccessRefused.RequestKind.CONTROL,
                         "router " + router.id(),
                         router.remoteAddress(),
                         what,

@@ -1,0 +1,91 @@
+package io.zitipekko.actors.controller;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.ActorCell;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.pattern.Patterns;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices an actor that takes no messages any more, as in an endless loop or a deadlock. Supervision does not, because
+ * nothing fails. The controller would look healthy, and would neither open circuits nor end those that lose their right.
+ * Counts looks and not time, so that a suspended process is not suspected. For one thread at a time.
+ */
+final class ActorWatchdog {
+    static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    /** Two minutes, which is far more than the longest work of a part. */
+    static final int LOOKS = 24;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ActorWatchdog.class);
+    private static final Duration NO_LIMIT = Duration.ofDays(1);
+    private static final int FRAMES = 30;
+
+    private static final class Part {
+        private final ActorRef<?> actor;
+        private CompletableFuture<?> answer = CompletableFuture.completedFuture(null);
+        private int looksInVain;
+
+        Part(ActorRef<?> actor) {
+            this.actor = actor;
+        }
+    }
+
+    private final List<Part> parts;
+    private final CompletableFuture<String> stuck = new CompletableFuture<>();
+
+    ActorWatchdog(Collection<? extends ActorRef<?>> actors) {
+        this.parts = actors.stream().map(Part::new).toList();
+    }
+
+    /** Completes with the name of the first part that is stuck. */
+    CompletionStage<String> stuck() {
+        return stuck;
+    }
+
+    /** Call this every {@link #LOOK_EVERY}. */
+    void look() {
+        for (Part part : parts) {
+            if (part.answer.isDone()) {
+                part.looksInVain = 0;
+                // Pekko answers this message for each actor, when its turn in the mailbox has come.
+                part.answer = Patterns.ask(Adapter.toClassic(part.actor), new Identify(""), NO_LIMIT)
+                        .toCompletableFuture();
+            } else if (++part.looksInVain == LOOKS) {
+                String name = part.actor.path().name();
+                LOG.error(
+                        "part '{}' of this controller has taken no message for {} s, so the controller must start again."
+                                + " Please report this fault with the following threads:{}",
+                        name,
+                        LOOK_EVERY.multipliedBy(LOOKS).toSeconds(),
+                        busyThreads());
+                stuck.complete(name);
+            }
+        }
+    }
+
+    /** The stacks of the threads that are inside an actor. */
+    static String busyThreads() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> Arrays.stream(thread.getValue())
+                        .anyMatch(frame -> frame.getClassName().equals(ActorCell.class.getName())))
+                .map(ActorWatchdog::describe)
+                .collect(Collectors.joining());
+    }
+
+    private static String describe(Map.Entry<Thread, StackTraceElement[]> thread) {
+        return Arrays.stream(thread.getValue())
+                .limit(FRAMES)
+                .map(frame -> "\n    at " + frame)
+                .collect(Collectors.joining("", "\n  " + thread.getKey().getName(), ""));
+    }
+}

@@ -1,0 +1,92 @@
+package io.zitipekko.actors.controller.fabric.circuit;
+
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Checks whether a circuit may continue in a state of the model. The dialer must still be allowed to dial and the host
+ * to host, each over the router at its end. These are the same checks as for the dial. Without side effects.
+ */
+public final class CircuitAccess {
+    private CircuitAccess() {}
+
+    /** The reason why the circuit must end; empty if it may continue. */
+    public static Optional<String> lost(CircuitTable.Entry circuit, ModelView view, Instant now) {
+        return dialerLost(circuit.dial(), circuit.ingress(), view, now)
+                .or(() -> circuit.ends().flatMap(end -> hostLost(end, circuit.dial(), view, now)));
+    }
+
+    private static Optional<String> dialerLost(CircuitDial dial, RouterId ingress, ModelView view, Instant now) {
+        ServiceId service = dial.service().id();
+        if (view.get(Services.TYPE, service).isEmpty()) {
+            return Optional.of("its service is gone");
+        }
+        if (!mayServe(ingress, view)) {
+            return Optional.of("the router that dialed is gone or disabled");
+        }
+        Optional<String> sessionLost = dial.right().flatMap(right -> right.lost(view));
+        if (sessionLost.isPresent()) {
+            return Optional.of("its " + sessionLost.get());
+        }
+        if (dial.identity().isEmpty()) {
+            return CircuitAdmission.mayUse(ingress, dial.service(), view)
+                    ? Optional.empty()
+                    : Optional.of("its service may not be reached over router " + ingress + " any more");
+        }
+        return identityLost(
+                "its identity", dial.identity().get(), dial.right(), service, PolicyType.DIAL, ingress, view, now);
+    }
+
+    private static Optional<String> hostLost(CircuitTable.Ends end, CircuitDial dial, ModelView view, Instant now) {
+        if (!mayServe(end.router(), view)) {
+            return Optional.of("the host's router is gone or disabled");
+        }
+        Optional<SessionAccess> by = end.hostedBy();
+        Optional<String> sessionLost = by.flatMap(right -> right.lost(view));
+        if (sessionLost.isPresent()) {
+            return Optional.of("its host's " + sessionLost.get());
+        }
+        return end.host()
+                .flatMap(host -> identityLost(
+                        "its host", host, by, dial.service().id(), PolicyType.BIND, end.router(), view, now));
+    }
+
+    private static Optional<String> identityLost(
+            String who,
+            IdentityId identity,
+            Optional<SessionAccess> right,
+            ServiceId service,
+            PolicyType type,
+            RouterId router,
+            ModelView view,
+            Instant now) {
+        if (view.get(Identities.TYPE, identity).map(i -> i.disabled(now)).orElse(true)) {
+            return Optional.of(who + " is deleted or disabled");
+        }
+        // A router that dials or hosts by itself has no device, so it cannot pass a posture check.
+        if (!(right.isPresent()
+                ? right.get().admits(view, identity, service, type, now)
+                : view.policies().allowsUnchecked(identity, service, type))) {
+            return Optional.of(who + " has no " + type + " right to the service any more");
+        }
+        return view.policies().mayUse(identity, service, router)
+                ? Optional.empty()
+                : Optional.of(who + " may not use router " + router + " for the service any more");
+    }
+
+    private static boolean mayServe(RouterId router, ModelView view) {
+        return view.get(EdgeRouters.TYPE, router).filter(EdgeRouter::trusted).isPresent();
+    }
+}

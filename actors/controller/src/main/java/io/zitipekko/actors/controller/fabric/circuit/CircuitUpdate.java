@@ -1,0 +1,178 @@
+package io.zitipekko.actors.controller.fabric.circuit;
+
+import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.fabric.CircuitStatus;
+import io.zitipekko.actors.controller.fabric.LinkId;
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
+import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
+import io.zitipekko.actors.controller.fabric.path.Path;
+import io.zitipekko.actors.controller.fabric.peer.AccessUpdate;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Precedence;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.xgress.CircuitId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open circuit in its form between controllers. It has all that another controller needs to take the circuit over.
+ *
+ * @param owner node id of the controller that decides about it
+ * @param adoptions how often it has changed its owner. The highest number counts
+ * @param updatedAt time of its last change in milliseconds; among equal adoptions the latest counts
+ * @param dialer the client's identity; null if the router itself dialed
+ * @param dialerRight null if the router itself dialed
+ * @param binding binding of its terminator, as {@code address}
+ * @param host identity of the host; null if there is none
+ * @param hostRight null without an SDK
+ */
+public record CircuitUpdate(
+        String id,
+        String owner,
+        int adoptions,
+        long createdAt,
+        long updatedAt,
+        String service,
+        String instance,
+        String clientId,
+        String clientTag,
+        @Nullable String dialer,
+        @Nullable AccessUpdate dialerRight,
+        String terminator,
+        String binding,
+        String address,
+        @Nullable String host,
+        @Nullable AccessUpdate hostRight,
+        String ingressAddress,
+        String egressAddress,
+        List<String> nodes,
+        List<String> links,
+        Map<String, String> tags) {
+
+    static CircuitUpdate of(String owner, CircuitTable.Entry entry, CircuitStatus status, CircuitTable.Ends ends) {
+        CircuitDial dial = entry.dial();
+        Terminator terminator = ends.plan().terminator();
+        return new CircuitUpdate(
+                status.id().value(),
+                owner,
+                entry.adoptions(),
+                status.createdAt().toEpochMilli(),
+                status.updatedAt().toEpochMilli(),
+                status.serviceId().value(),
+                dial.instanceId(),
+                dial.clientId(),
+                dial.clientTag(),
+                dial.identity().map(IdentityId::value).orElse(null),
+                dial.right().map(AccessUpdate::of).orElse(null),
+                terminator.id().value(),
+                terminator.binding(),
+                terminator.address(),
+                terminator.hostId() == null ? null : terminator.hostId().value(),
+                ends.hostedBy().map(AccessUpdate::of).orElse(null),
+                ends.plan().ingressAddress(),
+                ends.plan().egressAddress(),
+                status.nodes().stream().map(RouterId::value).toList(),
+                status.links().stream().map(LinkId::value).toList(),
+                status.tags());
+    }
+
+    /** Whether this is later news of the same circuit. */
+    boolean isAfter(CircuitUpdate other) {
+        if (adoptions != other.adoptions) {
+            return adoptions > other.adoptions;
+        }
+        return updatedAt != other.updatedAt ? updatedAt > other.updatedAt : owner.compareTo(other.owner) > 0;
+    }
+
+    public CircuitId circuitId() {
+        return new CircuitId(id);
+    }
+
+    /** The circuit as the APIs show it. */
+    public CircuitStatus toStatus() {
+        return new CircuitStatus(
+                circuitId(),
+                clientId,
+                new ServiceId(service),
+                new TerminatorId(terminator),
+                nodes.stream().map(RouterId::new).toList(),
+                links.stream().map(LinkId::new).toList(),
+                Instant.ofEpochMilli(createdAt),
+                Instant.ofEpochMilli(updatedAt),
+                tags);
+    }
+
+    /** The event for the end of a circuit that had no owner then. */
+    public CircuitEvent ended(Instant at) {
+        CircuitStatus status = toStatus();
+        return new CircuitEvent(
+                at,
+                "deleted",
+                id,
+                clientId,
+                instance.isEmpty() ? service : instance + "@" + service,
+                terminator,
+                status.nodes(),
+                status.links(),
+                null,
+                null,
+                tags,
+                new CircuitEvent.Route(
+                        ingressAddress,
+                        egressAddress,
+                        status.sockets(),
+                        null,
+                        Duration.between(status.createdAt(), at)));
+    }
+
+    /** Empty if the service is gone. */
+    Optional<CircuitDial> toDial(ModelView view) {
+        return view.get(Services.TYPE, new ServiceId(service))
+                .map(found -> new CircuitDial(
+                        found,
+                        instance,
+                        PeerData.EMPTY,
+                        clientId,
+                        clientTag,
+                        Optional.ofNullable(dialer).map(IdentityId::new),
+                        Optional.ofNullable(dialerRight).map(AccessUpdate::toRight),
+                        Optional.of(circuitId())));
+    }
+
+    CircuitTable.Ends toEnds() {
+        CircuitStatus status = toStatus();
+        Terminator known = new Terminator(
+                status.terminatorId(),
+                Entity.Meta.created(status.createdAt(), Map.of()),
+                status.serviceId(),
+                status.nodes().get(status.nodes().size() - 1),
+                binding,
+                address,
+                instance,
+                new byte[0],
+                0,
+                Precedence.DEFAULT,
+                Map.of(),
+                host == null ? null : new IdentityId(host));
+        return new CircuitTable.Ends(
+                new RoutePlan(
+                        circuitId(), new Path(status.nodes(), status.links(), 0), known, ingressAddress, egressAddress),
+                Optional.ofNullable(hostRight).map(AccessUpdate::toRight));
+    }
+
+    /** An estimate of its length in a message. */
+    public int size() {
+        return 900 + 50 * (nodes.size() + links.size()) + address.length() + 80 * tags.size();
+    }
+}

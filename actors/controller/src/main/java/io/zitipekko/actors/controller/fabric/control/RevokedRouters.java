@@ -1,0 +1,59 @@
+package io.zitipekko.actors.controller.fabric.control;
+
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.transport.identity.Fingerprint;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The routers that have lost their right to connect, and whether they know it. A router that was away at that time goes
+ * on serving SDKs. So it may open one more channel, on which it only learns of its dismissal. Thread-safe.
+ */
+final class RevokedRouters {
+    private static final int MOST = 10_000;
+    /** The message may be lost. */
+    private static final Duration TELL_AGAIN_AFTER = Duration.ofMinutes(10);
+
+    /** @param told null if the router has not been told */
+    private record Dismissed(Fingerprint certificate, @Nullable Instant told) {}
+
+    private final Map<RouterId, Dismissed> known = new LinkedHashMap<>() {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<RouterId, Dismissed> eldest) {
+            return size() > MOST;
+        }
+    };
+
+    /**
+     * A router has lost its right. Its record may not show its certificate any more.
+     *
+     * @param told the time at which it was told, or null
+     */
+    synchronized void add(RouterId router, Fingerprint certificate, @Nullable Instant told) {
+        known.remove(router);
+        known.put(router, new Dismissed(certificate, told));
+    }
+
+    /**
+     * Whether the router must still be told.
+     *
+     * @param shown the certificate with which it connects
+     * @param record its record; a disabled router is also known after a restart of this controller
+     */
+    synchronized boolean isDue(RouterId router, Fingerprint shown, Optional<EdgeRouter> record, Instant now) {
+        Dismissed dismissed = known.get(router);
+        if (dismissed == null || !dismissed.certificate().equals(shown)) {
+            return record.filter(r -> r.disabled() && shown.equals(r.fingerprint()))
+                    .isPresent();
+        }
+        return dismissed.told() == null
+                || dismissed.told().plus(TELL_AGAIN_AFTER).isBefore(now);
+    }
+}

@@ -1,0 +1,63 @@
+package io.zitipekko.actors.controller.fabric.control.request;
+
+import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
+import io.zitipekko.actors.controller.event.fabric.UsageEvent;
+import io.zitipekko.actors.controller.fabric.FabricState;
+import io.zitipekko.actors.controller.fabric.LinkId;
+import io.zitipekko.actors.controller.fabric.LinkStatus;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.transport.control.proto.metrics.MetricsMessage;
+import io.zitipekko.transport.control.proto.metrics.UsageCounter;
+import io.zitipekko.transport.metrics.Metric;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.UUID;
+
+/** Publishes routers' measurements as events. Subscribers write them, or serve them to Prometheus. */
+public final class MetricsEvents {
+    private final FabricState state;
+
+    public MetricsEvents(FabricState state) {
+        this.state = state;
+    }
+
+    /** A router has sent its report. */
+    public void reported(MetricsMessage report) {
+        Instant now = state.now();
+        state.events()
+                .publish(new MetricsEvent(
+                        now,
+                        UUID.randomUUID().toString(),
+                        report.getSourceId(),
+                        Metric.of(report, this::tags),
+                        report.getDoNotPropagate()));
+        if (report.getDoNotPropagate()) {
+            return;
+        }
+        for (UsageCounter usage : report.getUsageCountersList()) {
+            state.events()
+                    .publish(new UsageEvent(
+                            now,
+                            report.getSourceId(),
+                            usage.getIntervalStartUtc(),
+                            Duration.ofSeconds(usage.getIntervalLength()),
+                            usage.getBucketsMap().entrySet().stream()
+                                    .map(circuit -> new UsageEvent.Circuit(
+                                            circuit.getKey(),
+                                            circuit.getValue().getTagsMap(),
+                                            circuit.getValue().getValuesMap()))
+                                    .toList()));
+        }
+    }
+
+    /** The name of a measurement may contain any text in place of a link's id. */
+    private Map<String, String> tags(String link) {
+        LinkStatus status = EntityId.isPossible(link) ? state.links().links().get(new LinkId(link)) : null;
+        return status == null
+                ? Map.of()
+                : Map.of(
+                        "sourceRouterId", status.source().value(),
+                        "targetRouterId", status.dest().value());
+    }
+}

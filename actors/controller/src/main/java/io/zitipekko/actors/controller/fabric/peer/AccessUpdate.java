@@ -1,0 +1,52 @@
+package io.zitipekko.actors.controller.fabric.peer;
+
+import io.zitipekko.actors.model.id.ApiSessionId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.SessionId;
+import io.zitipekko.actors.model.policy.SessionAccess;
+import io.zitipekko.actors.model.policy.StoredAccess;
+import io.zitipekko.actors.model.policy.TokenAccess;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The right of a session in its form between controllers: a stored session if {@code session} is there, otherwise an
+ * access token.
+ *
+ * @param issuedAt the time of an access token's log-in, in seconds
+ */
+public record AccessUpdate(
+        String apiSession,
+        @Nullable String session,
+        @Nullable String identity,
+        List<String> tokenIds,
+        List<String> credentials,
+        long issuedAt) {
+
+    public static AccessUpdate of(SessionAccess right) {
+        if (right instanceof StoredAccess stored) {
+            return new AccessUpdate(
+                    stored.apiSessionId().value(), stored.session().value(), null, List.of(), List.of(), 0);
+        }
+        TokenAccess token = (TokenAccess) right;
+        return new AccessUpdate(
+                token.apiSessionId().value(),
+                null,
+                token.identityId().value(),
+                token.tokenIds(),
+                token.credentials(),
+                token.since().getEpochSecond());
+    }
+
+    public SessionAccess toRight() {
+        ApiSessionId api = new ApiSessionId(apiSession);
+        if (session != null) {
+            return new StoredAccess(api, new SessionId(session));
+        }
+        if (identity == null) {
+            throw new IllegalArgumentException("a right without a session and an identity");
+        }
+        return new TokenAccess(tokenIds, api, new IdentityId(identity), credentials, Instant.ofEpochSecond(issuedAt));
+    }
+}

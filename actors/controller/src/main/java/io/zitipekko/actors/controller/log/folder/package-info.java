@@ -1,5 +1,0 @@
-/** The folder of a node's copy of the log: its owner, its lock and the repair of its end. */
-@NullMarked
-package io.zitipekko.actors.controller.log.folder;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The model's log on Apache Ratis. Only this package and the transport below it use Ratis. */
-@NullMarked
-package io.zitipekko.actors.controller.log.ratis;
-
-import org.jspecify.annotations.NullMarked;

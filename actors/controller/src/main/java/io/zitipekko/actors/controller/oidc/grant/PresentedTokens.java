@@ -1,0 +1,157 @@
+package io.zitipekko.actors.controller.oidc.grant;
+
+import io.zitipekko.actors.controller.oidc.OidcException;
+import io.zitipekko.actors.controller.oidc.OidcException.Code;
+import io.zitipekko.actors.controller.session.token.TokenLogins;
+import io.zitipekko.actors.controller.session.token.TokenSessions;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.policy.TokenAccess;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.token.InvalidTokenException;
+import io.zitipekko.actors.token.oidc.OidcClaims;
+import io.zitipekko.actors.token.oidc.OidcTokens;
+import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.identity.trust.PresentedCertificates;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/** Checks the tokens that clients exchange for new ones (protocol/05 section 6.4). */
+final class PresentedTokens {
+    private final Model model;
+    private final OidcTokens tokens;
+    private final InstantSource clock;
+
+    PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
+        this.model = model;
+        this.tokens = tokens;
+        this.clock = clock;
+    }
+
+    /**
+     * The claims of a valid token that this client may use.
+     *
+     * @throws OidcException if the token is invalid or the client may not use it
+     */
+    OidcClaims judge(String token, OidcClaims.Type type, PresentedCertificates presented) {
+        OidcClaims claims;
+        try {
+            claims = tokens.verify(token, type);
+        } catch (InvalidTokenException e) {
+            String kind = type == OidcClaims.Type.REFRESH ? "refresh" : "access";
+            throw new OidcException(
+                    Code.INVALID_GRANT,
+                    e.reason() == InvalidTokenException.Reason.EXPIRED
+                            ? kind + " token expired"
+                            : "invalid " + kind + " token");
+        }
+        ModelView view = model.view();
+        if (!stands(view, claims)) {
+            throw new OidcException(Code.INVALID_GRANT, "the token was revoked");
+        }
+        OidcClaims current = withEnd(TokenLogins.current(view, claims), presented);
+        if (!current.certFingerprints().isEmpty() && !isProved(current, presented)) {
+            throw new OidcException(Code.ACCESS_DENIED, "peer certificate fingerprint does not match token");
+        }
+        return current;
+    }
+
+    /** Adds the end of the log-in's certificate. Tokens of older controllers lack it. */
+    private static OidcClaims withEnd(OidcClaims claims, PresentedCertificates presented) {
+        return claims.loginCertificateEnd() != null
+                ? claims
+                : presented
+                        .leaf()
+                        .filter(leaf -> Fingerprint.of(leaf).equals(claims.loginFingerprint()))
+                        .map(leaf -> claims.withLoginCertificateEnd(
+                                leaf.getNotAfter().toInstant()))
+                        .orElse(claims);
+    }
+
+    /**
+     * The identity of a grant. It must still exist and be enabled, and may log in like this, because an administrator
+     * may have changed that since the log-in. The certificate of the log-in may have expired, too.
+     *
+     * @throws OidcException if the identity gets no new tokens for this log-in
+     */
+    Identity owner(OidcClaims claims) {
+        if (claims.end().filter(end -> !end.isAfter(clock.instant())).isPresent()) {
+            throw new OidcException(Code.INVALID_GRANT, "the certificate of the log-in has expired: log in again");
+        }
+        ModelView view = model.view();
+        Identity identity = view.get(Identities.TYPE, claims.identityId())
+                .filter(known -> !known.disabled(clock.instant()))
+                .orElseThrow(() ->
+                        new OidcException(Code.INVALID_GRANT, "the identity of the grant may not log in any more"));
+        if (!TokenLogins.admitted(view, identity, claims) || !TokenLogins.complete(view, identity, claims)) {
+            throw new OidcException(
+                    Code.INVALID_GRANT,
+                    "the identity's authentication policy does not permit this log-in any more: log in again");
+        }
+        return identity;
+    }
+
+    /**
+     * The claims for the first tokens of a log-in. Tokens contain their times in whole seconds. So if something was
+     * revoked before the log-in, but in the same second, the stage completes in the next second.
+     *
+     * @throws OidcException if a credential of the log-in was revoked after its first factor
+     */
+    CompletionStage<OidcClaims> begun(OidcClaims login) {
+        Instant revoked = revokedBefore(login);
+        if (revoked.getEpochSecond() < login.authTime().getEpochSecond()) {
+            return CompletableFuture.completedStage(login);
+        }
+        Instant next = Instant.ofEpochSecond(revoked.getEpochSecond() + 1);
+        OidcClaims later = login.withAuthTime(next);
+        long wait = Duration.between(clock.instant(), next).toMillis() + 1;
+        return wait <= 0
+                ? CompletableFuture.completedStage(later)
+                : CompletableFuture.supplyAsync(
+                        () -> {
+                            // A revocation during the wait would not end tokens of the next second.
+                            revokedBefore(login);
+                            return later;
+                        },
+                        CompletableFuture.delayedExecutor(wait, TimeUnit.MILLISECONDS));
+    }
+
+    /** The newest revocation before the log-in. @throws OidcException if there is a later one */
+    private Instant revokedBefore(OidcClaims login) {
+        Instant revoked = TokenSessions.right(login).revokedUntil(model.view());
+        if (!revoked.isBefore(login.issuedAt())) {
+            throw new OidcException(Code.INVALID_GRANT, "the log-in was revoked: log in again");
+        }
+        return revoked;
+    }
+
+    private static boolean stands(ModelView view, OidcClaims claims) {
+        TokenAccess right = TokenSessions.right(claims);
+        return right.stands(view)
+                && (claims.type() != OidcClaims.Type.REFRESH
+                        || new TokenAccess(
+                                        List.of(RefreshChain.id(claims)),
+                                        right.apiSessionId(),
+                                        right.identityId(),
+                                        right.credentials(),
+                                        claims.issuedAt())
+                                .stands(view));
+    }
+
+    /** The client must have the key of the token's certificate, so that a stolen token is useless. */
+    private boolean isProved(OidcClaims claims, PresentedCertificates presented) {
+        Instant now = clock.instant();
+        X509Certificate leaf = presented.leaf().orElse(null);
+        return leaf != null
+                && claims.certFingerprints().contains(Fingerprint.of(leaf))
+                && (claims.expiredCertificates()
+                        || !now.isAfter(leaf.getNotAfter().toInstant()));
+    }
+}

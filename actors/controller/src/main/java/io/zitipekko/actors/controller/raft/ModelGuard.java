@@ -1,0 +1,37 @@
+package io.zitipekko.actors.controller.raft;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Watches the actors that a node's model needs. If one of them ends by itself, the whole model fails, with one clear
+ * log line. A model that silently ignores proposals would be worse.
+ */
+final class ModelGuard {
+    private ModelGuard() {}
+
+    /** Stops the guard. The watched actors may then end. */
+    enum Stop {
+        INSTANCE
+    }
+
+    static Behavior<Stop> create(List<ActorRef<?>> watched, Consumer<RaftLogException> failed) {
+        return Behaviors.setup(context -> {
+            watched.forEach(context::watch);
+            return Behaviors.receive(Stop.class)
+                    .onMessage(Stop.class, stop -> Behaviors.stopped())
+                    .onSignal(Terminated.class, terminated -> {
+                        failed.accept(new RaftLogException(
+                                "actor '" + terminated.getRef().path().name()
+                                        + "' of the model failed, see the line before this one: start this"
+                                        + " controller again"));
+                        return Behaviors.same();
+                    })
+                    .build();
+        });
+    }
+}

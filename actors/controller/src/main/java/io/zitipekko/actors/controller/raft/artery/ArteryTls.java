@@ -1,0 +1,126 @@
+package io.zitipekko.actors.controller.raft.artery;
+
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.tls.UnprovedPeers;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManager;
+import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
+import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
+import scala.Option;
+
+/**
+ * TLS of the cluster port. Allows only TLS 1.3. Both sides present the client chain of their identity. A peer is
+ * accepted only if its leaf leads to our anchors and names a controller of our trust domain
+ * ({@code spiffe://<trust domain>/controller/…}) that was not removed. Routers and identities of the same network are refused. Each
+ * handshake reads the key material anew, so a renewed certificate takes effect at once.
+ *
+ * <p>One method returns a Scala option, because Pekko's interface requires it.
+ */
+public final class ArteryTls implements SSLEngineProvider {
+    private static final String PROTOCOL = "TLSv1.3";
+
+    private final SSLContext context;
+    private final ControllersOnly trust;
+    private final SilentControllers silent;
+    private final UnprovedPeers unproved;
+
+    private ArteryTls(SSLContext context, ControllersOnly trust, SilentControllers silent, UnprovedPeers unproved) {
+        this.context = context;
+        this.trust = trust;
+        this.silent = silent;
+        this.unproved = unproved;
+    }
+
+    /**
+     * @param identity identity of this controller
+     * @param trustDomain trust domain of the network, without {@code spiffe://}
+     * @param former the removed controllers. Their open connections end as well
+     * @param silent the controllers whose connections are lost
+     */
+    public static ArteryTls of(
+            Supplier<Identity> identity, String trustDomain, RemovedMembers former, SilentControllers silent) {
+        return of(identity, trustDomain, former, silent, new UnprovedPeers());
+    }
+
+    static ArteryTls of(
+            Supplier<Identity> identity,
+            String trustDomain,
+            RemovedMembers former,
+            SilentControllers silent,
+            UnprovedPeers unproved) {
+        Objects.requireNonNull(identity, "identity");
+        Objects.requireNonNull(trustDomain, "trustDomain");
+        ControllersOnly trust = new ControllersOnly(identity, trustDomain, former);
+        try {
+            SSLContext context = SSLContext.getInstance(PROTOCOL);
+            context.init(new KeyManager[] {new OwnKey(identity)}, new TrustManager[] {trust}, null);
+            return new ArteryTls(context, trust, silent, unproved);
+        } catch (GeneralSecurityException e) {
+            throw new AssertionError("every JDK has " + PROTOCOL, e);
+        }
+    }
+
+    /** The setup for an actor system with {@code pekko.remote.artery.transport = tls-tcp}. */
+    public static SSLEngineProviderSetup setup(
+            Supplier<Identity> identity, String trustDomain, RemovedMembers former) {
+        return SSLEngineProviderSetup.create(system -> of(identity, trustDomain, former, SilentControllers.of(system)));
+    }
+
+    @Override
+    public SSLEngine createServerSSLEngine(String hostname, int port) {
+        SSLEngine engine = engine(hostname, port);
+        engine.setUseClientMode(false);
+        engine.setNeedClientAuth(true);
+        return unproved.admit(engine);
+    }
+
+    @Override
+    public SSLEngine createClientSSLEngine(String hostname, int port) {
+        WatchedEngine engine = engine(hostname, port);
+        engine.setUseClientMode(true);
+        HandshakeLimit.start(engine::isUnproved);
+        return engine;
+    }
+
+    private WatchedEngine engine(String hostname, int port) {
+        SSLEngine engine = context.createSSLEngine(hostname, port);
+        engine.setEnabledProtocols(new String[] {PROTOCOL});
+        return new WatchedEngine(engine, trust, silent);
+    }
+
+    /**
+     * The handshake has checked a new peer. A resumed session skips that, although the peer's authority may have lost its
+     * trust meanwhile.
+     */
+    @Override
+    public Option<Throwable> verifyClientSession(String hostname, SSLSession session) {
+        return verify(session);
+    }
+
+    @Override
+    public Option<Throwable> verifyServerSession(String hostname, SSLSession session) {
+        return verify(session);
+    }
+
+    private Option<Throwable> verify(SSLSession session) {
+        try {
+            trust.check(Stream.of(session.getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toArray(X509Certificate[]::new));
+            return Option.empty();
+        } catch (CertificateException | SSLPeerUnverifiedException | RuntimeException e) {
+            return Option.apply(e);
+        }
+    }
+}

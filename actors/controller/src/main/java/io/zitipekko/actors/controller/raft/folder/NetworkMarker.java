@@ -1,0 +1,221 @@
+package io.zitipekko.actors.controller.raft.folder;
+
+import io.zitipekko.actors.controller.raft.RaftLogException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.UUID;
+
+/**
+ * The file {@code network} of a data folder. It names the network, the node and the history that the folder belongs to.
+ */
+final class NetworkMarker {
+    static final String FILE = "network";
+
+    private static final String LOG = "network";
+    private static final String NODE = "node";
+    private static final String TRUST_DOMAIN = "trust-domain";
+    private static final String ORIGIN = "origin";
+    private static final String REMOVED = "removed";
+    private static final String BACKUP = "backup";
+    private static final String TIMELINE = "timeline";
+    private static final String TERM = "term";
+    private static final String RECOVERY = "recovery";
+    /** A member takes part in far fewer elections from one repair to the next. */
+    private static final long MORE_THAN_ELECTIONS = 1_000_000;
+
+    private final Path folder;
+    private final Properties values;
+
+    private NetworkMarker(Path folder, Properties values) {
+        this.folder = folder;
+        this.values = values;
+    }
+
+    /**
+     * Reads the marker. It is empty when the folder is new.
+     *
+     * @param trustDomain trust domain of the network; empty when the caller does not know it
+     * @throws RaftLogException when the marker names another network or node, or this node was removed
+     */
+    static NetworkMarker read(Path folder, String trustDomain, String nodeId) throws IOException {
+        Properties values = new Properties();
+        NetworkMarker marker = new NetworkMarker(folder, values);
+        try {
+            values.load(new StringReader(Files.readString(folder.resolve(FILE))));
+        } catch (NoSuchFileException e) {
+            if (Files.exists(folder.resolve("raft"))) {
+                throw new RaftLogException("data folder '" + folder
+                        + "' holds a log but no file 'network' that names its network and node: "
+                        + "restore that file, or choose another path");
+            }
+            values.setProperty(NODE, nodeId);
+            if (!trustDomain.isEmpty()) {
+                values.setProperty(TRUST_DOMAIN, trustDomain);
+            }
+            return marker;
+        }
+        marker.requireSame(NODE, nodeId);
+        if (values.getProperty(REMOVED) != null) {
+            throw new RaftLogException("controller '" + nodeId
+                    + "' was removed from the controllers of its network: to add it again, empty the data folder '"
+                    + folder + "' first");
+        }
+        if (!trustDomain.isEmpty()) {
+            // Folders of the first release do not name it.
+            marker.confirm(TRUST_DOMAIN, trustDomain);
+        }
+        return marker;
+    }
+
+    /** Whether the folder belongs to a controller that the others have removed. */
+    static boolean tellsRemoval(Path folder) {
+        return valuesIn(folder).getProperty(REMOVED) != null;
+    }
+
+    /** Whether another controller added the one with this folder, with a vote. */
+    static boolean tellsVote(Path folder) {
+        return LogOrigin.JOINED.name().equals(valuesIn(folder).getProperty(ORIGIN));
+    }
+
+    private static Properties valuesIn(Path folder) {
+        Properties values = new Properties();
+        try {
+            values.load(new StringReader(Files.readString(folder.resolve(FILE))));
+        } catch (IOException | IllegalArgumentException unreadable) {
+            // The start tells the reason.
+        }
+        return values;
+    }
+
+    /** Id of the log in this folder; empty when there is none. */
+    Optional<UUID> logId() {
+        return Optional.ofNullable(values.getProperty(LOG)).map(UUID::fromString);
+    }
+
+    /** Marks a new folder as that of the log {@code logId}. */
+    void begin(UUID logId, LogOrigin origin) {
+        values.setProperty(LOG, logId.toString());
+        values.setProperty(ORIGIN, origin.name());
+        save();
+    }
+
+    LogOrigin origin() {
+        return LogOrigin.valueOf(values.getProperty(ORIGIN, LogOrigin.BEGUN_HERE.name()));
+    }
+
+    /** Whether the folder is a copy that no controller has used yet. */
+    boolean isBackup() {
+        return values.getProperty(BACKUP) != null;
+    }
+
+    /** Marks the copy {@code folder}. Does nothing when it has no marker. */
+    static void markBackup(Path folder) throws IOException {
+        Path file = folder.resolve(FILE);
+        if (Files.exists(file)) {
+            Properties values = new Properties();
+            values.load(new StringReader(Files.readString(file)));
+            values.setProperty(BACKUP, "true");
+            new NetworkMarker(folder, values).write();
+        }
+    }
+
+    /** The copy is this controller's data from now on. */
+    void inUse() {
+        if (values.remove(BACKUP) != null) {
+            save();
+        }
+    }
+
+    /** Id of the last recovery of the network with a single controller; empty when there was none. */
+    String recovery() {
+        return values.getProperty(RECOVERY, "");
+    }
+
+    void recovered(String id) {
+        if (!id.equals(recovery())) {
+            values.setProperty(RECOVERY, id);
+            save();
+        }
+    }
+
+    void removed() {
+        values.setProperty(REMOVED, "true");
+        save();
+    }
+
+    /**
+     * A term in which this node has never voted. Remembers it, because the log may contain nothing of that term at the next
+     * call.
+     *
+     * @param highest the highest term in the log
+     */
+    long newTerm(long highest) {
+        long term = Math.max(highest, Long.parseLong(values.getProperty(TERM, "0"))) + MORE_THAN_ELECTIONS;
+        values.setProperty(TERM, Long.toString(term));
+        save();
+        return term;
+    }
+
+    /** Empty when none is recorded yet. */
+    String timelineId() {
+        return values.getProperty(TIMELINE, "");
+    }
+
+    void confirmTimeline(String timelineId) {
+        confirm(TIMELINE, timelineId);
+    }
+
+    /** Adds a value, or checks it when it is there. */
+    private void confirm(String key, String value) {
+        if (values.getProperty(key) == null) {
+            values.setProperty(key, value);
+            save();
+        }
+        requireSame(key, value);
+    }
+
+    private void requireSame(String key, String expected) {
+        String found = values.getProperty(key, "");
+        if (!found.equals(expected)) {
+            String owner = key.replace('-', ' ');
+            throw new RaftLogException("data folder '" + folder + "' belongs to " + owner + " '" + found
+                    + "', not to '" + expected + "': " + remedy(key, found));
+        }
+    }
+
+    private String remedy(String key, String found) {
+        return switch (key) {
+            case NODE -> renewal("the common name '" + found + "'");
+            case TRUST_DOMAIN -> renewal("the SPIFFE id spiffe://" + found + "/controller/" + values.getProperty(NODE));
+            default -> "choose the folder of this " + key;
+        };
+    }
+
+    /** Whoever chose an empty folder after a renewal would have an empty network. */
+    private static String renewal(String name) {
+        return "if this controller has a new certificate, issue it again with " + name
+                + "; otherwise choose the controller's own folder";
+    }
+
+    private void save() {
+        try {
+            write();
+        } catch (IOException e) {
+            throw new RaftLogException("data folder '" + folder + "' cannot be written: " + e, e);
+        }
+    }
+
+    private void write() throws IOException {
+        StringBuilder text = new StringBuilder("# Which network's model this folder holds. Do not edit.\n");
+        for (String key : values.stringPropertyNames().stream().sorted().toList()) {
+            text.append(key).append('=').append(values.getProperty(key)).append('\n');
+        }
+        DurableFile.replace(folder.resolve(FILE), text.toString().getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,91 @@
+package io.zitipekko.actors.controller.raft.ratis;
+
+import io.zitipekko.actors.controller.raft.RaftLogException;
+import io.zitipekko.actors.controller.raft.entry.LogEntry;
+import io.zitipekko.actors.controller.raft.entry.Replica;
+import io.zitipekko.actors.controller.raft.entry.SnapshotFile;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+
+/** Reads the model from the files of a controller that does not run, or from a backup. Changes no file. */
+public final class StoredModel {
+    private StoredModel() {}
+
+    /**
+     * Reads the newest snapshot and the log behind it. Blocks.
+     *
+     * @throws RaftLogException when the folder holds no log, or its files cannot be read
+     */
+    public static ModelView read(Path dataDir) {
+        try {
+            Path segments = segments(dataDir);
+            Replica replica = new Replica((call, commit) -> {}, () -> {});
+            Optional<Path> snapshot = StoredLog.newestSnapshot(segments.resolveSibling("sm"));
+            if (snapshot.isPresent()) {
+                replica.restore(SnapshotFile.read(snapshot.get()));
+            }
+            for (LogSegmentPath segment : StoredLog.inOrder(segments)) {
+                // The last record of a copy may be incomplete. It was never acknowledged.
+                LogSegment.readSegmentFile(
+                        segment.getPath().toFile(),
+                        segment.getStartEnd(),
+                        StoredLog.LARGEST_ENTRY,
+                        isOpen(segment.getPath()) ? CorruptionPolicy.WARN_AND_RETURN : CorruptionPolicy.EXCEPTION,
+                        null,
+                        entry -> apply(entry, replica));
+            }
+            return replica.state();
+        } catch (IOException | UncheckedIOException e) {
+            throw new RaftLogException(
+                    "the log in '" + dataDir + "' cannot be read: " + Explanation.of(e)
+                            + ". If its controller runs, make a backup, and read that",
+                    e);
+        }
+    }
+
+    private static Path segments(Path dataDir) throws IOException {
+        Path raft = dataDir.resolve("raft");
+        List<Path> logs = List.of();
+        if (Files.isDirectory(raft)) {
+            try (Stream<Path> folders = Files.list(raft)) {
+                logs = folders.map(folder -> folder.resolve("current"))
+                        .filter(Files::isDirectory)
+                        .toList();
+            }
+        }
+        if (logs.size() != 1) {
+            throw new RaftLogException("'" + dataDir + "' is no data folder of a controller: it has " + logs.size()
+                    + " logs (expected: 1)");
+        }
+        return logs.get(0);
+    }
+
+    private static boolean isOpen(Path segment) {
+        return segment.getFileName().toString().startsWith("log_inprogress");
+    }
+
+    /** The snapshot contains the first entries already. The replica ignores these. */
+    private static void apply(LogEntryProto entry, Replica replica) {
+        if (entry.hasStateMachineLogEntry()) {
+            try {
+                replica.apply(
+                        LogEntry.decode(
+                                entry.getStateMachineLogEntry().getLogData().toByteArray()),
+                        0);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

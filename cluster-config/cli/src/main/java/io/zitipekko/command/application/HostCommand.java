@@ -1,0 +1,61 @@
+package io.zitipekko.command.application;
+
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.credentials.CredentialOptions;
+import io.zitipekko.command.run.Foreground;
+import io.zitipekko.sdk.host.BindOptions;
+import io.zitipekko.sdk.host.ServiceBinding;
+import io.zitipekko.transport.address.TransportAddress;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code host SERVICE HOST:PORT}: connects each client of a service to a TCP server. */
+@Command(name = "host", description = "Host a service: connect its clients to a TCP server.")
+public final class HostCommand implements Callable<Integer> {
+    private static final Logger LOG = LoggerFactory.getLogger(HostCommand.class);
+
+    @Parameters(index = "0", paramLabel = "SERVICE", description = "Service to host.")
+    String service = "";
+
+    @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Address of the server, e.g. localhost:80.")
+    String address = "";
+
+    @Option(
+            names = {"-i", "--identity"},
+            required = true,
+            description = "Identity file.")
+    Path identity = Path.of("");
+
+    @Mixin
+    CredentialOptions proof = new CredentialOptions();
+
+    @Override
+    public Integer call() {
+        TransportAddress to;
+        try {
+            to = TransportAddress.parse("tcp:" + address);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure("'" + address + "' (expected: HOST:PORT, e.g. localhost:80)", e);
+        }
+        Applications app = Applications.connect(identity, proof);
+        HostTarget target = new HostTarget(app.system(), to);
+        ServiceBinding binding = Foreground.await(app.ziti()
+                .bind(service, BindOptions.DEFAULTS.withKeepsTrying(true).withDecidesItself(true))
+                .to(Sink.foreach(target::serve))
+                .run(app.system()));
+        LOG.info("service {} is hosted over {}", service, binding.routers());
+        return Foreground.untilStopped(
+                () -> binding.unbind().thenCompose(d -> {
+                    app.system().terminate();
+                    return app.system().getWhenTerminated();
+                }),
+                binding.whenUnbound());
+    }
+}

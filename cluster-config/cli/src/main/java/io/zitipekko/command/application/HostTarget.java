@@ -1,0 +1,79 @@
+package io.zitipekko.command.application;
+
+import io.zitipekko.actors.router.dial.RouteException;
+import io.zitipekko.actors.router.tunnel.config.AppData;
+import io.zitipekko.sdk.host.IncomingConnection;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.dial.DialException;
+import io.zitipekko.transport.dial.TcpDialer;
+import io.zitipekko.transport.refusal.RefusalLimiter;
+import io.zitipekko.transport.text.Explanation;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The server behind {@code host}. Connects to the server before it answers the client's dial, so that the dial fails when the server cannot be
+ * reached.
+ */
+record HostTarget(ActorSystem<?> system, TransportAddress address) {
+    private static final Logger LOG = LoggerFactory.getLogger(HostTarget.class);
+    /** A client may try again at once, for as long as the server is down. */
+    private static final RefusalLimiter FAILURES = RefusalLimiter.everyMinute();
+    /** Shorter than the 5 s that the client's router waits for the answer. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    void serve(IncomingConnection client) {
+        if (sendsDatagrams(client)) {
+            refuse(
+                    client,
+                    "this host carries TCP only, and the client sends UDP: let a router's tunneler host the service");
+            return;
+        }
+        CompletableFuture<Flow<ByteString, ByteString, NotUsed>> accepted = new CompletableFuture<>();
+        TcpDialer.get(system)
+                .dial(address.host(), address.port(), TIMEOUT)
+                .joinMat(Flow.completionStageFlow(accepted), Keep.left())
+                .run(system)
+                .whenComplete((connection, failure) -> {
+                    if (failure == null) {
+                        LOG.debug("{}: circuit {} from {}", client.service(), client.circuitId(), name(client));
+                        accepted.complete(client.flow());
+                        return;
+                    }
+                    DialException reason = DialException.in(failure);
+                    refuse(client, Explanation.of(reason == null ? failure : reason));
+                    accepted.completeExceptionally(failure);
+                });
+    }
+
+    /** Tunnelers name the protocol. Applications send any data, or none, and are served. */
+    private static boolean sendsDatagrams(IncomingConnection client) {
+        try {
+            AppData sent = AppData.read(Optional.of(client.appData().toArray()));
+            return "udp".equals(sent.values().get("dst_protocol"));
+        } catch (RouteException dataOfAnApplication) {
+            return false;
+        }
+    }
+
+    private static void refuse(IncomingConnection client, String reason) {
+        FAILURES.tell(
+                client.service(),
+                reason,
+                more -> LOG.warn(
+                        "{}: a connection from {} failed: {}{}", client.service(), name(client), reason, more));
+        client.refuse(reason);
+    }
+
+    private static String name(IncomingConnection client) {
+        return client.dialerIdentityName().orElse("somebody");
+    }
+}

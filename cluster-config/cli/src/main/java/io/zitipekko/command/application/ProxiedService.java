@@ -1,0 +1,79 @@
+package io.zitipekko.command.application;
+
+import io.zitipekko.actors.router.tunnel.config.AppData;
+import io.zitipekko.sdk.Backoff;
+import io.zitipekko.sdk.Waiting;
+import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.transport.refusal.RefusalLimiter;
+import io.zitipekko.transport.tls.TlsPeer;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A service that {@code proxy} offers at a local port. */
+final class ProxiedService {
+    private static final Logger LOG = LoggerFactory.getLogger(ProxiedService.class);
+
+    private final Applications app;
+    private final String name;
+    private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
+    private final Waiting waiting;
+    /** A program may try again at once, for as long as its service has no host. */
+    private final RefusalLimiter failures = RefusalLimiter.everyMinute();
+
+    ProxiedService(Applications app, String name) {
+        this.app = app;
+        this.name = name;
+        this.waiting = new Waiting(LOG, "service '" + name + "' cannot be offered");
+    }
+
+    /** Logs that the service is available. While the identity cannot dial it, logs the reason and tries again. */
+    void announce(InetSocketAddress port) {
+        app.ziti()
+                .knownService(name)
+                .thenAccept(service -> {
+                    if (!service.mayDial()) {
+                        throw new ZitiException("no policy lets this identity dial it");
+                    }
+                })
+                .whenComplete((found, failure) -> {
+                    if (failure == null) {
+                        LOG.info("service {} is offered at {}", name, TlsPeer.text(port));
+                        return;
+                    }
+                    waiting.because(failure);
+                    app.system()
+                            .scheduler()
+                            .scheduleOnce(
+                                    backoff.next(),
+                                    () -> announce(port),
+                                    app.system().executionContext());
+                });
+    }
+
+    /**
+     * A new connection to the service, for one connection to the port.
+     *
+     * @param port the dialed local address; the service's host may want its protocol and number
+     */
+    Flow<ByteString, ByteString, ?> connection(InetSocketAddress port) {
+        DialOptions options = DialOptions.DEFAULTS.withAppData(
+                ByteString.fromArray(AppData.write("tcp", port.getAddress().getHostAddress(), port.getPort())));
+        return app.ziti().outgoingConnection(name, options).mapMaterializedValue(connected -> {
+            connected.whenComplete((connection, failure) -> {
+                if (failure != null) {
+                    String reason =
+                            String.valueOf(ZitiException.unwrapped(failure).getMessage());
+                    failures.tell(name, reason, more -> LOG.warn("{}: {}{}", name, reason, more));
+                } else {
+                    LOG.debug("{}: circuit {} over router {}", name, connection.circuitId(), connection.router());
+                }
+            });
+            return connected;
+        });
+    }
+}

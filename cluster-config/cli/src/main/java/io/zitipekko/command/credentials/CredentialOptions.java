@@ -1,0 +1,146 @@
+package io.zitipekko.command.credentials;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Passwords;
+import io.zitipekko.command.TokenFile;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.sdk.login.LoginKind;
+import io.zitipekko.sdk.login.LoginOptions;
+import io.zitipekko.sdk.login.OneTimeCodeRequest;
+import io.zitipekko.transport.tls.SystemRoots;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The log-in options that several commands share. With a password or a certificate, the token of an identity provider is the second factor. Without
+ * them, it is the first one.
+ */
+public final class CredentialOptions {
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int LARGEST_ANSWER = 4 << 20;
+
+    @Option(
+            names = {"-u", "--username"},
+            description = "User name.")
+    public String user = "";
+
+    @Option(
+            names = {"-p", "--password"},
+            description = "Password (default: ask for it, or read it from standard input).")
+    public @Nullable String password;
+
+    @Option(
+            names = {"-e", "--ext-jwt"},
+            paramLabel = "FILE",
+            description = "File with a token (JWT) of an identity provider.")
+    Path tokenFile = Path.of("");
+
+    @Option(names = "--browser", description = "Log in at an identity provider with a browser.")
+    boolean browser;
+
+    @Option(
+            names = "--device",
+            description = "Log in at an identity provider on another device, by typing a code there.")
+    boolean device;
+
+    @Option(
+            names = "--signer",
+            paramLabel = "NAME",
+            description = "Identity provider to use, if the network has several: the name of its ext-jwt-signer.")
+    String signer = "";
+
+    @Option(names = "--no-oidc", description = "Open a legacy API session, even if the controller offers OIDC.")
+    boolean stored;
+
+    /** Whether the options say how to get a token of an identity provider. */
+    public boolean hasToken() {
+        return !tokenFile.toString().isEmpty() || browser || device;
+    }
+
+    /**
+     * The first factor according to the options. Empty when the user logs in by certificate, or gave neither user name nor token.
+     *
+     * @param url address of the controller
+     * @param tls trusts the controller
+     */
+    public Optional<Credentials> credentials(boolean hasCertificate, String url, SSLContext tls) {
+        if (!user.isEmpty()) {
+            return Optional.of(new Credentials.Password(user, Passwords.given("-p", password, "password of " + user)));
+        }
+        return hasCertificate || !hasToken()
+                ? Optional.empty()
+                : Optional.of(new Credentials.ExternalToken(
+                        () -> CompletableFuture.supplyAsync(() -> token(signer, url, tls))));
+    }
+
+    /** Gets a token of an identity provider: from the file, by browser, or by another device. */
+    public String token(String url, SSLContext tls) {
+        return token(signer, url, tls);
+    }
+
+    /** Options for the log-in. It asks the user for a second factor if the controller requires one. */
+    public LoginOptions login(String url, SSLContext tls) {
+        return LoginOptions.DEFAULTS
+                .withKind(stored ? LoginKind.LEGACY : LoginKind.AUTOMATIC)
+                .withCodes(request -> CompletableFuture.supplyAsync(() -> code(request)))
+                .withTokens(wanted ->
+                        CompletableFuture.supplyAsync(() -> token(signer.isEmpty() ? wanted.id() : signer, url, tls)));
+    }
+
+    private static String code(OneTimeCodeRequest request) {
+        if (request.attempt() > 1) {
+            System.err.println("that one-time password is wrong");
+        } else {
+            request.newAuthenticator().ifPresent(app -> System.err.println(new AuthenticatorSetup(app).text()));
+        }
+        return Passwords.askCode("one-time password");
+    }
+
+    private String token(String wanted, String url, SSLContext tls) {
+        if (!tokenFile.toString().isEmpty()) {
+            return TokenFile.read(tokenFile);
+        }
+        JsonNode signers = new ManagementClient(url, List.of(), tls).signers();
+        if (!browser && !device) {
+            throw new CommandFailure("the controller also requires a token of the identity provider '"
+                    + chosen(signers, wanted).path("name").asText() + "': add -e FILE, --browser or --device");
+        }
+        // The network's authorities do not sign the provider's certificate. The controller verifies it in the same way.
+        ProviderCalls calls =
+                new ProviderCalls(new HttpsCalls(SystemRoots.tls(SystemRoots.trust()), TIMEOUT, LARGEST_ANSWER));
+        ExternalProvider provider = ExternalProvider.of(chosen(signers, wanted), calls);
+        return device ? DeviceLogin.token(provider) : new BrowserLogin().token(provider);
+    }
+
+    static JsonNode chosen(JsonNode signers, String wanted) {
+        List<String> names = new ArrayList<>();
+        for (JsonNode each : signers) {
+            String name = each.path("name").asText();
+            if (name.equals(wanted)
+                    || each.path("id").asText().equals(wanted)
+                    || wanted.isEmpty() && signers.size() == 1) {
+                return each;
+            }
+            names.add(name);
+        }
+        throw new CommandFailure(
+                names.isEmpty()
+                        ? "the network accepts tokens of no identity provider: an administrator adds one with 'edge"
+                                + " create ext-jwt-signer', or enables it with 'edge update ext-jwt-signer NAME"
+                                + " --enabled'"
+                        : (wanted.isEmpty()
+                                        ? "the network has several identity providers"
+                                        : "there is no signer '" + wanted + "'")
+                                + ": add --signer with one of " + String.join(", ", names));
+    }
+}

@@ -1,0 +1,276 @@
+package io.zitipekko.command.edge.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.edge.Change;
+import io.zitipekko.command.edge.Choice;
+import io.zitipekko.command.edge.Creation;
+import io.zitipekko.command.edge.Given;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.IdentityConfig;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pki.AlternativeNames;
+import io.zitipekko.transport.pki.CertificateAuthority;
+import io.zitipekko.transport.pki.CertificateSubject;
+import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands for certificate authorities that do not belong to the network, but whose certificates it accepts. */
+public final class CaCommands {
+    private static final String COLLECTION = "cas";
+    private static final int MAX_PEM = 1 << 20;
+    private static final Duration PROOF_LIFE = Duration.ofMinutes(10);
+
+    private CaCommands() {}
+
+    private static String pem(Path file) {
+        try {
+            return SavedText.readAscii(file, MAX_PEM);
+        } catch (IOException e) {
+            throw new CommandFailure(file + " cannot be read: " + Explanation.of(e), e);
+        }
+    }
+
+    static final class Fields {
+        @Option(
+                names = {"-e", "--auth"},
+                arity = "0..1",
+                fallbackValue = "true",
+                description = "Identities can log in with its certificates.")
+        @Nullable
+        Boolean logsIn;
+
+        @Option(
+                names = {"-u", "--autoca"},
+                arity = "0..1",
+                fallbackValue = "true",
+                description = "Any of its certificates can enroll. Each one creates an identity.")
+        @Nullable
+        Boolean enrolls;
+
+        @Option(
+                names = {"-o", "--ottca"},
+                arity = "0..1",
+                fallbackValue = "true",
+                description = "Its certificates can enroll with a one-time token.")
+        @Nullable
+        Boolean enrollsWithToken;
+
+        @Option(
+                names = {"-f", "--identity-name-format"},
+                paramLabel = "FORMAT",
+                description = "Names of the identities that --autoca creates, e.g. '[caName]-[commonName]'.")
+        @Nullable
+        String names;
+
+        @Option(
+                names = {"-l", "--location"},
+                converter = Choice.ExternalIdClaim.class,
+                description =
+                        "Part of a certificate with the identity's external id: COMMON_NAME, SAN_URI or SAN_EMAIL.")
+        @Nullable
+        String location;
+
+        @Option(
+                names = {"-m", "--matcher"},
+                converter = Choice.ExternalIdClaim.class,
+                description =
+                        "Values to use from that part: ALL, or only those with a certain PREFIX, SUFFIX or SCHEME.")
+        @Nullable
+        String matcher;
+
+        @Option(
+                names = {"-x", "--matcher-criteria"},
+                description = "The prefix, suffix or scheme for --matcher.")
+        @Nullable
+        String matcherCriteria;
+
+        @Option(
+                names = {"-p", "--parser"},
+                converter = Choice.ExternalIdClaim.class,
+                description = "NONE uses a value as it is, SPLIT divides it.")
+        @Nullable
+        String parser;
+
+        @Option(
+                names = {"-z", "--parser-criteria"},
+                description = "Separator for --parser SPLIT.")
+        @Nullable
+        String parserCriteria;
+
+        @Option(
+                names = {"-d", "--index"},
+                description = "Which one of the results is the external id, counted from 0.")
+        @Nullable
+        Integer index;
+
+        Given addTo(ObjectNode body) {
+            return new Given(body)
+                    .put("isAuthEnabled", logsIn)
+                    .put("isAutoCaEnrollmentEnabled", enrolls)
+                    .put("isOttCaEnrollmentEnabled", enrollsWithToken)
+                    .put("identityNameFormat", names)
+                    .put("externalIdClaim.location", location)
+                    .put("externalIdClaim.matcher", matcher)
+                    .put("externalIdClaim.matcherCriteria", matcherCriteria)
+                    .put("externalIdClaim.parser", parser)
+                    .put("externalIdClaim.parserCriteria", parserCriteria)
+                    .put("externalIdClaim.index", index);
+        }
+    }
+
+    @Command(
+            name = "ca",
+            description = "Add an outside certificate authority. Its certificates work after 'edge verify ca'.")
+    public static final class Create extends Creation.Tagged {
+        @Mixin
+        Named named = new Named();
+
+        @Parameters(index = "1", paramLabel = "FILE", description = "PEM file of the authority's certificate.")
+        Path file = Path.of("");
+
+        @Mixin
+        Attributes attributes = new Attributes();
+
+        @Mixin
+        Fields fields = new Fields();
+
+        @Override
+        public void run() {
+            ObjectNode body = JSON.createObjectNode()
+                    .put("name", named.name)
+                    .put("certPem", pem(file))
+                    .put("isAuthEnabled", false)
+                    .put("isAutoCaEnrollmentEnabled", false)
+                    .put("isOttCaEnrollmentEnabled", false);
+            body.set("identityRoles", texts(attributes.attributes));
+            if (fields.location != null) {
+                body.putObject("externalIdClaim")
+                        .put("matcher", "ALL")
+                        .put("matcherCriteria", "")
+                        .put("parser", "NONE")
+                        .put("parserCriteria", "")
+                        .put("index", 0);
+            }
+            fields.addTo(body);
+            String id = create(COLLECTION, body);
+            say("verify it with the token "
+                    + client().get(COLLECTION + "/" + id)
+                            .path("verificationToken")
+                            .asText());
+        }
+    }
+
+    @Command(name = "ca", description = "Change an outside certificate authority.")
+    public static final class Update extends Change.Tagged {
+        @Mixin
+        Fields fields = new Fields();
+
+        @Option(
+                names = {"-a", "--identity-attributes"},
+                split = ",",
+                description = "Role attributes of the identities that --autoca creates; '' for none.")
+        @Nullable
+        List<String> attributes;
+
+        @Option(names = "--clear-external-id-claim", description = "Stop reading external ids from its certificates.")
+        boolean clear;
+
+        @Override
+        public void run() {
+            ManagementClient client = client();
+            ObjectNode body = fields.addTo(JSON.createObjectNode())
+                    .put("identityRoles", attributes)
+                    .body();
+            if (clear) {
+                body.putNull("externalIdClaim");
+            }
+            complete(body);
+            String id = client.resolve(COLLECTION, entity);
+            JsonNode now = client.get(COLLECTION + "/" + id);
+            if (clear && !body.has("name")) {
+                // OpenZiti removes a claim only together with another change, so send the present name, too.
+                body.put("name", now.path("name").asText());
+            } else if (!clear && now.path("externalIdClaim").isObject()) {
+                // OpenZiti also removes a claim that the request does not mention. An empty object keeps it.
+                body.withObjectProperty("externalIdClaim");
+            }
+            send(client, COLLECTION, id, body);
+        }
+    }
+
+    @Command(
+            name = "ca",
+            description =
+                    "Prove that you control the key of a certificate authority. Either give a certificate that the"
+                            + " authority signed, with the verification token as common name. Or give the key: it stays"
+                            + " on this machine.")
+    public static final class Verify implements Runnable {
+        @Parameters(index = "0", paramLabel = "NAME", description = "Name or id of the authority.")
+        String entity = "";
+
+        @Option(
+                names = {"-c", "--cert"},
+                paramLabel = "FILE",
+                description = "PEM file of the certificate with the verification token.")
+        Path certificate = Path.of("");
+
+        @Option(
+                names = {"-a", "--cacert"},
+                paramLabel = "FILE",
+                description = "PEM file of the authority's certificate, for use with -k.")
+        Path authority = Path.of("");
+
+        @Option(
+                names = {"-k", "--cakey"},
+                paramLabel = "FILE",
+                description = "PEM file of the authority's key. This command signs the proof with it.")
+        Path key = Path.of("");
+
+        @Override
+        public void run() {
+            boolean made = !authority.toString().isEmpty() && !key.toString().isEmpty();
+            if (made != certificate.toString().isEmpty()) {
+                throw new CommandFailure("add either -c FILE, or both -a FILE and -k FILE");
+            }
+            ManagementClient client = SavedLogin.load().client();
+            String id = client.resolve(COLLECTION, entity);
+            String token =
+                    client.get(COLLECTION + "/" + id).path("verificationToken").asText();
+            client.verifyAuthority(id, made ? proof(token) : pem(certificate));
+            System.out.println("verified ca " + entity);
+        }
+
+        private String proof(String token) {
+            try {
+                Identity own = Identity.load(IdentityConfig.client(authority.toString(), key.toString(), null));
+                return Pem.write(new CertificateAuthority(own.clientChain(), own.clientKey())
+                        .issueClient(
+                                CertificateSubject.of(token, KeyPairs.p256().getPublic(), AlternativeNames.NONE),
+                                PROOF_LIFE));
+            } catch (InvalidIdentityException | IllegalArgumentException e) {
+                throw new CommandFailure("the authority's key cannot be used: " + Explanation.of(e), e);
+            }
+        }
+    }
+
+    /** {@code edge verify}. */
+    @Command(name = "verify", description = "Verify an outside certificate authority.", subcommands = Verify.class)
+    public static final class VerifyCommand {
+        private VerifyCommand() {}
+    }
+}

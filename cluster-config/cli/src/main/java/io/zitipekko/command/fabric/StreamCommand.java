@@ -1,0 +1,185 @@
+package io.zitipekko.command.fabric;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.edge.login.RefreshingLogin;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementChannel;
+import io.zitipekko.management.ManagementException;
+import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Results;
+import io.zitipekko.transport.management.ManagementContentType;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code fabric stream events}. */
+@Command(name = "stream", description = "Watch the network.", subcommands = StreamCommand.Events.class)
+public final class StreamCommand {
+    private StreamCommand() {}
+
+    @Command(
+            name = "events",
+            description =
+                    "Print the network's events as they happen, one JSON object a line. Without options: all kinds.")
+    static final class Events implements Runnable {
+        @Option(names = "--all", description = "All kinds of events (the default).")
+        boolean all;
+
+        @Option(names = "--access-refused", description = "Refused enrollments, sessions, connections and requests.")
+        boolean accessRefused;
+
+        @Option(names = "--alerts", description = "Alerts of routers.")
+        boolean alerts;
+
+        @Option(names = "--api-sessions", description = "API sessions.")
+        boolean apiSessions;
+
+        @Option(names = "--authentications", description = "Log-ins, successful or not.")
+        boolean authentications;
+
+        @Option(names = "--circuits", description = "Circuits.")
+        boolean circuits;
+
+        @Option(names = "--cluster", description = "Changes among the controllers.")
+        boolean cluster;
+
+        @Option(names = "--connect", description = "Connections of SDKs to routers.")
+        boolean connect;
+
+        @Option(names = "--entity-change", description = "Changes of the configured model.")
+        boolean entityChange;
+
+        @Option(names = "--entity-counts", description = "Numbers of entities, at intervals.")
+        boolean entityCounts;
+
+        @Option(names = "--links", description = "Links between routers.")
+        boolean links;
+
+        @Option(names = "--metrics", description = "Measurements of routers.")
+        boolean metrics;
+
+        @Option(names = "--routers", description = "Routers that connect or disconnect.")
+        boolean routers;
+
+        @Option(names = "--sdk", description = "Identities that come online or go offline.")
+        boolean sdk;
+
+        @Option(names = "--services", description = "Dials of services, summed up.")
+        boolean services;
+
+        @Option(names = "--sessions", description = "Service sessions.")
+        boolean sessions;
+
+        @Option(names = "--terminators", description = "Terminators.")
+        boolean terminators;
+
+        @Option(names = "--usage", description = "Traffic of circuits.")
+        boolean usage;
+
+        @Option(names = "--entity-counts-interval", paramLabel = "DURATION", description = "E.g. 30s (default: 5m).")
+        String countsInterval = "";
+
+        @Option(names = "--metrics-source-filter", paramLabel = "REGEX", description = "Only from these nodes.")
+        String metricsSource = "";
+
+        @Option(names = "--metrics-filter", paramLabel = "REGEX", description = "Only these measurements.")
+        String metricsFilter = "";
+
+        @Option(names = "--usage-version", paramLabel = "2|3", description = "Form of usage events (default: 3).")
+        int usageVersion = 3;
+
+        private record Kind(String type, boolean wanted) {}
+
+        @Override
+        public void run() {
+            RefreshingLogin login = new RefreshingLogin(SavedLogin.load());
+            while (!System.out.checkError()) {
+                // If no channel can be opened, another attempt would fail, too.
+                try (ManagementChannel channel = login.get().channel()) {
+                    printUntilExpiry(channel, login);
+                }
+            }
+        }
+
+        private void printUntilExpiry(ManagementChannel channel, RefreshingLogin login) {
+            try {
+                print(channel);
+            } catch (ManagementException e) {
+                // The controller closes the channel when the access token expires.
+                if (!login.needsRenewal()) {
+                    throw e;
+                }
+            }
+        }
+
+        private void print(ManagementChannel channel) {
+            Message answer = channel.request(
+                    ManagementContentType.STREAM_EVENTS_REQUEST,
+                    request().toString().getBytes(StandardCharsets.UTF_8));
+            if (!Results.isSuccess(answer)) {
+                throw new ManagementException("the controller refuses the events: " + answer.bodyText());
+            }
+            while (!System.out.checkError()) {
+                Message message = channel.next();
+                if (message.contentType() == ManagementContentType.STREAM_EVENTS_EVENT) {
+                    System.out.println(message.bodyText());
+                }
+            }
+        }
+
+        ObjectNode request() {
+            List<Kind> kinds = new ArrayList<>(List.of(
+                    new Kind("accessRefused", accessRefused),
+                    new Kind("alert", alerts),
+                    new Kind("apiSession", apiSessions),
+                    new Kind("authentication", authentications),
+                    new Kind("circuit", circuits),
+                    new Kind("cluster", cluster),
+                    new Kind("connect", connect),
+                    new Kind("entityChange", entityChange),
+                    new Kind("entityCount", entityCounts),
+                    new Kind("link", links),
+                    new Kind("metrics", metrics),
+                    new Kind("router", routers),
+                    new Kind("sdk", sdk),
+                    new Kind("service", services),
+                    new Kind("session", sessions),
+                    new Kind("terminator", terminators),
+                    new Kind("usage", usage)));
+            boolean everything = all || kinds.stream().noneMatch(Kind::wanted);
+            ObjectNode request = JsonNodeFactory.instance.objectNode().put("format", "json");
+            ArrayNode subscriptions = request.putArray("subscriptions");
+            for (Kind kind : kinds) {
+                if (everything || kind.wanted()) {
+                    ObjectNode subscription = subscriptions.addObject().put("type", kind.type());
+                    options(kind.type(), subscription.putObject("options"));
+                }
+            }
+            return request;
+        }
+
+        private void options(String type, ObjectNode options) {
+            switch (type) {
+                case "entityCount" -> put(options, "interval", countsInterval);
+                case "metrics" -> {
+                    put(options, "sourceFilter", metricsSource);
+                    put(options, "metricFilter", metricsFilter);
+                }
+                case "usage" -> options.put("version", usageVersion);
+                default -> {
+                    // The other kinds have no options here.
+                }
+            }
+        }
+
+        private static void put(ObjectNode options, String name, String value) {
+            if (!value.isEmpty()) {
+                options.put(name, value);
+            }
+        }
+    }
+}

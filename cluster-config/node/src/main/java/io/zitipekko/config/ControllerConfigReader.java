@@ -1,0 +1,428 @@
+package io.zitipekko.config;
+
+import io.zitipekko.actors.controller.event.output.EventOutputSettings;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
+import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.settings.NetworkTuning;
+import io.zitipekko.config.ControllerConfig.BindPoint;
+import io.zitipekko.config.ControllerConfig.Cluster;
+import io.zitipekko.config.ControllerConfig.WebServer;
+import io.zitipekko.config.section.ClusterSection;
+import io.zitipekko.config.section.EventsSection;
+import io.zitipekko.config.section.FixedLimits;
+import io.zitipekko.config.section.FleetSection;
+import io.zitipekko.config.section.KeyFetchSection;
+import io.zitipekko.config.section.OidcSection;
+import io.zitipekko.config.section.Section;
+import io.zitipekko.config.section.WebSection;
+import io.zitipekko.node.ProductVersion;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.identity.CertificateNames;
+import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.IdentityConfig;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.ReloadingIdentity;
+import io.zitipekko.transport.identity.ServerChain;
+import io.zitipekko.transport.identity.SpiffeId;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.identity.trust.UntrustedPeerException;
+import io.zitipekko.transport.pki.CertificateAuthority;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads a controller's node file. Each error is a {@link ConfigException}; each key without effect is a warning. */
+public final class ControllerConfigReader {
+    private static final Map<String, String> API_PATHS = Map.of(
+            "edge-client", "/edge/client/v1",
+            "edge-management", "/edge/management/v1",
+            "fabric", "/fabric/v1",
+            "health-checks", "/health-checks/v1",
+            "edge-oidc", "/oidc");
+    private static final int MAX_PEM = 16 << 20;
+    /**
+     * Added to the file name in {@code db}, if this is an OpenZiti controller's store. Our store is then a folder
+     * beside it.
+     */
+    private static final String OUR_STORE = "-pekko";
+
+    private static final Pattern LOCAL = Pattern.compile("localhost|127\\..*|::1|0:0:0:0:0:0:0:1");
+    private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9._-]{1,253}");
+
+    private final Path file;
+    private final Section root;
+    private final Clock clock;
+    private final Optional<Section> clusterSection;
+    private final List<String> warnings = new ArrayList<>();
+
+    private ControllerConfigReader(Path file, Section root, Clock clock) {
+        this.clock = clock;
+        this.file = file;
+        this.root = root;
+        this.clusterSection = root.section("cluster");
+    }
+
+    public static ControllerConfig read(Path file) {
+        return read(file, Clock.systemUTC());
+    }
+
+    /** @param clock clock for issuing certificates and for checking those of peers */
+    public static ControllerConfig read(Path file, Clock clock) {
+        return read(file, System.getenv()::get, clock);
+    }
+
+    static ControllerConfig read(Path file, Function<String, String> environment) {
+        return read(file, environment, Clock.systemUTC());
+    }
+
+    private static ControllerConfig read(Path file, Function<String, String> environment, Clock clock) {
+        return YamlFile.read(file, environment, root -> new ControllerConfigReader(file, root, clock).read());
+    }
+
+    private ControllerConfig read() {
+        ConfigFiles.requireVersion(root, file);
+        Section identitySection = root.requiredSection("identity");
+        IdentityConfig config = Identities.read(identitySection);
+        if (config.serverCert() == null && config.serverKey() == null) {
+            config = config.withClientCertAsServerCert();
+        }
+        Identity identity = Identities.load(config, "identity");
+        Supplier<Identity> reloading = ReloadingIdentity.start(config, clock);
+
+        Path dataDir = dataDir();
+        Section edge = root.requiredSection("edge");
+        Section api = edge.requiredSection("api");
+        Section enrollment = edge.requiredSection("enrollment");
+        String trustDomain = trustDomain(identity);
+        String apiAddress = WebSection.hostAndPort(api, "address");
+        ControllerSettings.Control control = control(identity, apiAddress);
+        WebSection webSection = new WebSection(
+                file, warnings, clock, !api.bool("disableOidcAutoBinding").orElse(false));
+        List<WebServer> web = webSection.servers(root, reloading, identity);
+        List<Path> certificates = certificateFiles(config, webSection.identities());
+        warnOfApiAddress(apiAddress, web);
+        ControllerSettings.Trust trust = trust(enrollment, identity, web);
+        Cluster cluster = ClusterSection.read(
+                clusterSection, identity, trustDomain, identity.token(), certificateFiles(config, List.of()));
+        ControllerSettings settings = ControllerSettings.of(
+                        identity.token(),
+                        reloading,
+                        trustDomain,
+                        control,
+                        new ControllerSettings.EdgeApi(apiAddress, apiAddresses(web, apiAddress)),
+                        trust,
+                        ProductVersion.OWN.onTheWire())
+                .withEnrollment(new ControllerSettings.EnrollmentDurations(
+                        enrollmentDuration(enrollment, "edgeIdentity"), enrollmentDuration(enrollment, "edgeRouter")))
+                .withApiSessionTimeout(sessionTimeout(api))
+                .withNetwork(network())
+                .withPreferredLeader(cluster.preferredLeader())
+                .withTotpIssuer(totpIssuer(edge))
+                .withKeyFetch(KeyFetchSection.read(edge))
+                .withTokens(OidcSection.durations(edge, warnings))
+                .withFleet(FleetSection.ofController(root));
+        ClusterSection.warnOfOldSection(root, file, warnings);
+        List<EventOutputSettings> events = events();
+        FixedLimits.checkController(root);
+        tolerated(edge, api);
+        warnings.addAll(ConfigFiles.withoutEffect(root, file));
+        return new ControllerConfig(
+                settings, dataDir, web, cluster, events, List.copyOf(warnings), openZitiStore(dataDir), certificates);
+    }
+
+    private static List<Path> certificateFiles(IdentityConfig node, List<IdentityConfig> ofWebServers) {
+        return Stream.concat(Stream.of(node), ofWebServers.stream())
+                .flatMap(identity -> Stream.of(identity.serverCert(), identity.cert()))
+                .flatMap(value -> value == null ? Stream.empty() : IdentityConfig.file(value).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Nobody needs this name until somebody enrolls, so a wrong one does not stop a controller that works. */
+    private void warnOfApiAddress(String address, List<WebServer> web) {
+        String host = TransportAddress.parse("tls:" + address).host();
+        List<Identity> certificates = web.stream()
+                .filter(server -> server.bindings().contains("edge-client"))
+                .map(server -> server.identity().get())
+                .toList();
+        if (!certificates.isEmpty() && certificates.stream().noneMatch(one -> one.coversHost(host))) {
+            warnings.add(file + ": edge.api.address: '" + address + "': nobody can enroll there (expected: a host that"
+                    + " the server certificate names, one of " + WebSection.serverHosts(certificates.get(0)) + ")");
+        }
+    }
+
+    private List<EventOutputSettings> events() {
+        Optional<EventsSection> section = root.section("events").map(EventsSection::new);
+        List<EventOutputSettings> outputs = section.map(EventsSection::outputs).orElse(List.of());
+        section.ifPresent(s -> s.warnings().forEach(warning -> warnings.add(file + ": " + warning)));
+        return outputs;
+    }
+
+    /** Marks keys that no current controller reads, and keys for OpenZiti internals that do not exist here. */
+    private void tolerated(Section edge, Section api) {
+        root.tolerate("mgmt", "terminator", "metrics", "example");
+        root.ignore("profile", "trace");
+        // Health checks work without this key. Each request runs the checks again, so there is no interval to set.
+        root.section("healthChecks").ifPresent(checks -> checks.ignore("boltCheck"));
+        api.ignore("activityUpdateInterval", "activityUpdateBatchSize");
+        edge.ignore("identityStatusConfig");
+    }
+
+    private Path dataDir() {
+        Optional<Path> alone = root.text("db").map(Path::of).map(ControllerConfigReader::besideStore);
+        if (clusterSection.isEmpty()) {
+            return alone.orElseThrow(() -> new ConfigException(file
+                    + ": neither db nor cluster.dataDir is given: add cluster.dataDir with a folder for the data"));
+        }
+        Path dataDir = Path.of(clusterSection.get().requiredText("dataDir"));
+        alone.filter(folder -> holdsModel(folder) && !holdsModel(dataDir)).ifPresent(folder -> {
+            throw new ConfigException("cluster.dataDir: '" + dataDir + "' is empty, and the data of this controller are"
+                    + " in '" + folder
+                    + "', the folder of db: set cluster.dataDir to that folder, or remove db to begin"
+                    + " without these data");
+        });
+        return dataDir;
+    }
+
+    private static boolean holdsModel(Path folder) {
+        return Files.exists(folder.resolve("network"));
+    }
+
+    /** The folder of a controller that has {@code db} and no section {@code cluster}. */
+    private static Path besideStore(Path db) {
+        Path beside = db.resolveSibling(db.getFileName() + OUR_STORE);
+        // OpenZiti's store may be deleted after the move, and our data are still in the folder beside it.
+        return Files.isRegularFile(db) || Files.isDirectory(beside) && !Files.isDirectory(db) ? beside : db;
+    }
+
+    /** The store of an OpenZiti controller that used this file before. Its model can be imported. */
+    private Optional<Path> openZitiStore(Path dataDir) {
+        // A clustered controller of OpenZiti without data takes them from db.
+        return Stream.concat(
+                        clusterSection.stream().map(cluster -> dataDir.resolve("ctrl-ha.db")),
+                        root.text("db").stream().map(Path::of))
+                .filter(Files::isRegularFile)
+                .findFirst();
+    }
+
+    private ControllerSettings.Trust trust(Section enrollment, Identity identity, List<WebServer> web) {
+        Section signing = enrollment.requiredSection("signingCert");
+        List<X509Certificate> chain = certificates(signing, "cert");
+        IdentityConfig config = new IdentityConfig(
+                signing.requiredText("cert"), signing.requiredText("key"), null, null, null, List.of());
+        Identity signer = Identities.load(config, signing.at("cert"));
+        Set<X509Certificate> bundle = new LinkedHashSet<>(
+                authorities("identity.ca", identity.anchors().certificates()));
+        bundle.addAll(authorities(signing.at("cert"), chain));
+        if (signing.has("ca")) {
+            bundle.addAll(authorities(signing.at("ca"), certificates(signing, "ca")));
+        }
+        return new ControllerSettings.Trust(
+                new CertificateAuthority(chain, signer.clientKey(), clock),
+                List.copyOf(bundle),
+                serverAuthorities(web, identity));
+    }
+
+    /** OpenZiti's quickstarts give the HTTP APIs a certificate from a root that only {@code web[].identity.ca} has. */
+    private List<X509Certificate> serverAuthorities(List<WebServer> web, Identity identity) {
+        Set<X509Certificate> out = new LinkedHashSet<>();
+        for (WebServer server : web) {
+            if (server.bindings().contains("edge-client") || server.bindings().contains("edge-management")) {
+                List<X509Certificate> further = server.identity().get().anchors().certificates().stream()
+                        .filter(certificate -> !identity.anchors().contains(certificate))
+                        .toList();
+                out.addAll(authorities("web '" + server.name() + "': identity.ca", further));
+            }
+        }
+        return List.copyOf(out);
+    }
+
+    /** New identities get these certificates as the network's authorities, so no other ones may be among them. */
+    private List<X509Certificate> authorities(String key, List<X509Certificate> certificates) {
+        List<X509Certificate> authorities = new ArrayList<>();
+        for (X509Certificate certificate : certificates) {
+            if (certificate.getBasicConstraints() >= 0) {
+                authorities.add(certificate);
+            } else {
+                warnings.add(file + ": " + key + ": the certificate of '" + certificate.getSubjectX500Principal()
+                        + "' is no authority, so identities do not get it (expected: certificates of authorities)");
+            }
+        }
+        return authorities;
+    }
+
+    private List<X509Certificate> certificates(Section s, String key) {
+        String value = s.requiredText(key);
+        try {
+            Optional<Path> named = IdentityConfig.file(value);
+            return Pem.certificates(
+                    named.isPresent() ? SavedText.readAscii(named.get(), MAX_PEM) : value.replaceFirst("^pem:", ""));
+        } catch (IOException | InvalidIdentityException e) {
+            String source = value.contains("-----BEGIN") ? "the PEM text in it" : "'" + value + "'";
+            throw new ConfigException(
+                    s.at(key) + ": no certificates can be read from " + source + ": " + Explanation.of(e), e);
+        }
+    }
+
+    private String trustDomain(Identity identity) {
+        List<X509Certificate> search = new ArrayList<>();
+        identity.serverChains().stream().map(ServerChain::chain).forEach(search::addAll);
+        search.addAll(identity.clientChain());
+        search.addAll(identity.anchors().certificates());
+        Optional<String> configured = root.text("trustDomain").map(s -> s.replaceFirst("^spiffe://", ""));
+        for (X509Certificate c : search) {
+            try {
+                Optional<SpiffeId> id = CertificateNames.spiffeId(c);
+                if (id.isPresent()) {
+                    return id.get().trustDomain();
+                }
+            } catch (UntrustedPeerException e) {
+                throw new ConfigException("identity: " + e.getMessage(), e);
+            }
+        }
+        if (configured.isPresent()) {
+            return configured.get();
+        }
+        String made = identity.anchors().certificates().stream()
+                .filter(c -> c.getSubjectX500Principal().equals(c.getIssuerX500Principal()))
+                .findFirst()
+                .map(c -> Fingerprint.of(c).hex())
+                .orElseThrow(() -> new ConfigException(
+                        "trustDomain is missing, and neither identity nor its ca names one: add trustDomain,"
+                                + " or a root CA to identity.ca"));
+        warnings.add(file + ": trustDomain is missing, so " + made
+                + " is used: add it to the file as trustDomain, because it must not change later");
+        return made;
+    }
+
+    /**
+     * Routers save the address that they are told. Each client reaches the host of the API, but only some machines may
+     * know the other names of the certificate. A name that only this machine understands comes last.
+     */
+    private static String reachableHost(Identity identity, String apiAddress) {
+        String ofClients = TransportAddress.parse("tls:" + apiAddress).host();
+        return Stream.concat(
+                        Stream.of(ofClients).filter(identity::coversHost),
+                        WebSection.serverHosts(identity).stream().filter(host -> !host.contains("*")))
+                .min(Comparator.comparing(LOCAL.asMatchPredicate()::test))
+                .orElse("localhost");
+    }
+
+    private ControllerSettings.Control control(Identity identity, String apiAddress) {
+        Section ctrl = root.requiredSection("ctrl");
+        TransportAddress bind = ctrl.requiredAddress("listener");
+        Optional<Section> options = ctrl.section("options");
+        Optional<TransportAddress> advertised = options.flatMap(o -> o.address("advertiseAddress"));
+        boolean everywhere = bind.host().equals("0.0.0.0") || bind.host().equals("::");
+        TransportAddress advertise = advertised.orElseGet(() ->
+                TransportAddress.tls(everywhere ? reachableHost(identity, apiAddress) : bind.host(), bind.port()));
+        if (everywhere && advertised.isEmpty()) {
+            warnings.add(file + ": ctrl.options.advertiseAddress is missing, so routers are told " + advertise
+                    + ": add it if they reach this controller at another address");
+        }
+        if (advertised.isPresent() && !identity.coversHost(advertise.host())) {
+            throw new ConfigException("ctrl.options.advertiseAddress: '" + advertise
+                    + "' (expected: a host that the server certificate names, one of "
+                    + WebSection.serverHosts(identity) + ")");
+        }
+        Optional<TransportAddress> moved = options.flatMap(o -> o.address("newListener"));
+        if (moved.isPresent() && !identity.coversHost(moved.get().host())) {
+            // Earlier releases ignored this key, so it must not stop a controller.
+            warnings.add(file + ": ctrl.options.newListener: '" + moved.get()
+                    + "' has no effect (expected: a host that the server certificate names, one of "
+                    + WebSection.serverHosts(identity) + ")");
+            moved = Optional.empty();
+        }
+        return new ControllerSettings.Control(bind.host(), bind.port(), advertise, moved);
+    }
+
+    private Duration sessionTimeout(Section api) {
+        Duration timeout = api.duration("sessionTimeout").orElse(ControllerSettings.DEFAULT_API_SESSION_TIMEOUT);
+        if (timeout.compareTo(Duration.ofMinutes(1)) < 0) {
+            if (timeout.compareTo(Duration.ZERO) > 0) {
+                throw FixedLimits.stricter(api, "sessionTimeout", "1m or more");
+            }
+            warnings.add(file + ": " + api.at("sessionTimeout") + ": "
+                    + api.text("sessionTimeout").orElse("") + " is shorter than 1m, 30m is used");
+            return ControllerSettings.DEFAULT_API_SESSION_TIMEOUT;
+        }
+        return timeout;
+    }
+
+    /** The name of this network in authenticator apps. */
+    private static String totpIssuer(Section edge) {
+        Optional<Section> totp = edge.section("totp");
+        String issuer = totp.flatMap(section -> section.text("hostname")).orElse(TotpEnrollments.DEFAULT_ISSUER);
+        if (!HOST_NAME.matcher(issuer).matches()) {
+            throw totp.orElseThrow().wrong("hostname", issuer, "a host name without a port, such as vpn.example.com");
+        }
+        return issuer;
+    }
+
+    private static Duration enrollmentDuration(Section enrollment, String key) {
+        return enrollment
+                .section(key)
+                .flatMap(s -> s.duration("duration"))
+                .filter(d -> d.compareTo(Duration.ZERO) > 0)
+                .orElse(ControllerSettings.EnrollmentDurations.DEFAULT.identity());
+    }
+
+    private NetworkTuning network() {
+        NetworkTuning d = NetworkTuning.DEFAULT;
+        Optional<Section> section = root.section("network");
+        if (section.isEmpty()) {
+            return d;
+        }
+        Section n = section.get();
+        Optional<Section> smart = n.section("smart");
+        return new NetworkTuning(
+                n.integer("minRouterCost", 0, 65535).orElse(d.minRouterCost()),
+                n.duration("routerConnectChurnLimit").orElse(d.routerConnectChurnLimit()),
+                n.integer("routeTimeoutSeconds", 1, 3600)
+                        .map(Duration::ofSeconds)
+                        .orElse(d.routeTimeout()),
+                n.integer("createCircuitRetries", 0, 100).orElse(d.createCircuitRetries()),
+                n.duration("initialLinkLatency").orElse(d.initialLinkLatency()),
+                n.integer("cycleSeconds", 1, 86400).map(Duration::ofSeconds).orElse(d.cycle()),
+                smart.flatMap(s -> s.decimal("rerouteFraction", 0, 1)).orElse(d.smartRerouteFraction()),
+                smart.flatMap(s -> s.integer("rerouteCap", 0, 1_000_000)).orElse(d.smartRerouteCap()),
+                smart.flatMap(s -> s.integer("minCostDelta", 0, 1_000_000)).orElse(d.smartMinCostDelta()));
+    }
+
+    private static Map<String, List<ControllerSettings.ApiAddress>> apiAddresses(List<WebServer> web, String first) {
+        Map<String, List<ControllerSettings.ApiAddress>> out = new LinkedHashMap<>();
+        for (WebServer server : web) {
+            for (String binding : server.bindings()) {
+                // OpenZiti lists no address of the endpoint for Prometheus either.
+                if (!API_PATHS.containsKey(binding)) {
+                    continue;
+                }
+                List<ControllerSettings.ApiAddress> at = out.computeIfAbsent(binding, b -> new ArrayList<>());
+                for (BindPoint p : server.bindPoints()) {
+                    var address =
+                            new ControllerSettings.ApiAddress("https://" + p.address() + API_PATHS.get(binding), "v1");
+                    at.add(p.address().equals(first) ? 0 : at.size(), address);
+                }
+            }
+        }
+        return out;
+    }
+}

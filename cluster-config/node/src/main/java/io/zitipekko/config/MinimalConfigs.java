@@ -1,0 +1,153 @@
+package io.zitipekko.config;
+
+import io.zitipekko.transport.address.TransportAddress;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Creates the smallest working node files. Each node needs one port, because ALPN separates the protocols. Paths are
+ * relative to the folder in which the node starts.
+ */
+public final class MinimalConfigs {
+    private MinimalConfigs() {}
+
+    /**
+     * The file of a controller with the certificates that {@code pki create} creates under its default names.
+     *
+     * @param name common name of its certificate
+     * @param address address for routers, SDKs and administrators; the certificate must name its host
+     */
+    public static String controller(Path pki, String name, TransportAddress address) {
+        return controller(pki, name, address, Optional.empty());
+    }
+
+    /**
+     * The file of a controller that is one of several.
+     *
+     * @param others its address for the other controllers; empty for a lone one
+     */
+    public static String controller(
+            Path pki, String name, TransportAddress address, Optional<TransportAddress> others) {
+        return String.format(
+                Locale.ROOT,
+                """
+                v: 3
+                cluster:
+                  dataDir: %1$s
+                %9$sidentity:
+                  cert: %2$s
+                  key: %3$s
+                  ca: %4$s
+                ctrl:
+                  listener: tls:%5$s
+                  options:
+                    advertiseAddress: tls:%6$s
+                edge:
+                  api:
+                    address: %10$s
+                  enrollment:
+                    signingCert:
+                      cert: %7$s
+                      key: %8$s
+                web:
+                  - name: apis
+                    bindPoints:
+                      - interface: %5$s
+                        address: %10$s
+                    apis:
+                      - binding: edge-client
+                      - binding: edge-management
+                      - binding: fabric
+                      - binding: health-checks
+                      # Metrics for Prometheus. They name routers and services. Without scrapeCert,
+                      # everybody who reaches this port can read them.
+                      # - binding: metrics
+                      #   options: {scrapeCert: prometheus.pem}
+                """,
+                quoted(name + "-data"),
+                quoted(pki.resolve("intermediate-ca/certs/" + name + ".chain.pem")
+                        .toString()),
+                quoted(pki.resolve("intermediate-ca/keys/" + name + ".key").toString()),
+                quoted(pki.resolve("root-ca/certs/root-ca.chain.pem").toString()),
+                listening(address),
+                address.hostAndPort(),
+                quoted(pki.resolve("intermediate-ca/certs/intermediate-ca.chain.pem")
+                        .toString()),
+                quoted(pki.resolve("intermediate-ca/keys/intermediate-ca.key").toString()),
+                others.map(to -> "  pekko: {host: " + quoted(to.host()) + ", port: " + to.port() + "}\n")
+                        .orElse(""),
+                value(address));
+    }
+
+    /**
+     * The file of a router. {@code router enroll} writes its certificates.
+     *
+     * @param name name of the folder for its certificates
+     * @param address address for SDKs and other routers
+     * @param controller address of its controller
+     * @param hosts whether the router hosts services itself
+     */
+    public static String router(String name, TransportAddress address, TransportAddress controller, boolean hosts) {
+        return String.format(
+                Locale.ROOT,
+                """
+                v: 3
+                identity:
+                  cert: %1$s
+                  server_cert: %2$s
+                  key: %3$s
+                  ca: %4$s
+                ctrl:
+                  endpoint: tls:%5$s
+                  endpointsFile: %6$s
+                link:
+                  dialers:
+                    - binding: transport
+                  listeners:
+                    - binding: transport
+                      bind: tls:%7$s
+                      advertise: tls:%8$s
+                listeners:
+                  - binding: edge
+                    address: tls:%7$s
+                    options:
+                      advertise: %12$s
+                %11$sedge:
+                  csr:
+                    sans:
+                      %9$s: [%10$s]
+                """,
+                quoted(name + "/client.cert"),
+                quoted(name + "/server.cert"),
+                quoted(name + "/key"),
+                quoted(name + "/ca"),
+                controller.hostAndPort(),
+                quoted(name + "/endpoints.yml"),
+                listening(address),
+                address.hostAndPort(),
+                isIp(address.host()) ? "ip" : "dns",
+                quoted(address.host()),
+                hosts ? "  - binding: tunnel\n    options:\n      mode: host\n" : "",
+                value(address));
+    }
+
+    /** The bind address. A node named localhost can be reached only from this machine, so it listens only here. */
+    private static String listening(TransportAddress address) {
+        return (address.host().equalsIgnoreCase("localhost") ? "127.0.0.1:" : "0.0.0.0:") + address.port();
+    }
+
+    /** An address without a type. In YAML a bracket at its beginning would begin a list. */
+    private static String value(TransportAddress address) {
+        String text = address.hostAndPort();
+        return text.startsWith("[") ? quoted(text) : text;
+    }
+
+    private static boolean isIp(String host) {
+        return host.indexOf(':') >= 0 || host.matches("[0-9.]+");
+    }
+
+    private static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+}

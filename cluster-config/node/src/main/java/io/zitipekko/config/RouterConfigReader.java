@@ -1,0 +1,392 @@
+package io.zitipekko.config;
+
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.router.RouterSettings;
+import io.zitipekko.config.section.ChannelSection;
+import io.zitipekko.config.section.FixedLimits;
+import io.zitipekko.config.section.FleetSection;
+import io.zitipekko.config.section.LinkSection;
+import io.zitipekko.config.section.Section;
+import io.zitipekko.config.section.TunnelSection;
+import io.zitipekko.config.section.HealthChecksSection;
+import io.zitipekko.config.section.WebSection;
+import io.zitipekko.config.section.WebSocketSection;
+import io.zitipekko.config.section.XgressSection;
+import io.zitipekko.node.ProductVersion;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.channel.ChannelOptions;
+import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.dial.LocalInterface;
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.IdentityConfig;
+import io.zitipekko.transport.identity.ReloadingIdentity;
+import io.zitipekko.transport.text.ProgramName;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Reads a router's node file. Each error is a {@link ConfigException}; each key without effect is a warning. */
+public final class RouterConfigReader {
+    /** Bindings of terminators that the router dials. Only those of {@code transport} have options. */
+    private static final Set<String> SERVED = Set.of("transport", "edge", "edge_transport", "tunnel");
+
+    private final Path file;
+    private final Section root;
+    private final List<String> warnings = new ArrayList<>();
+    private Optional<RouterSettings.Tunnel> tunnel = Optional.empty();
+
+    private RouterConfigReader(Path file, Section root) {
+        this.file = file;
+        this.root = root;
+    }
+
+    /** Reads the parts for enrollment. Needs no certificates. */
+    public static RouterConfig readForEnrollment(Path file) {
+        return readForEnrollment(file, Files::isWritable);
+    }
+
+    static RouterConfig readForEnrollment(Path file, Predicate<Path> writable) {
+        return YamlFile.read(file, System.getenv()::get, root -> {
+            RouterConfigReader reader = new RouterConfigReader(file, root);
+            ConfigFiles.requireVersion(reader.root, file);
+            return reader.basics(writable);
+        });
+    }
+
+    /** Reads the settings for running. The certificates must exist. Adds warnings to {@code warnings}. */
+    public static RouterSettings readForRun(Path file, List<String> warnings) {
+        return readForRun(file, System.getenv()::get, warnings, Clock.systemUTC());
+    }
+
+    /**
+     * As {@link #readForRun(Path, List)}.
+     *
+     * @param clock decides whether the certificates of peers are valid
+     */
+    public static RouterSettings readForRun(Path file, List<String> warnings, Clock clock) {
+        return readForRun(file, System.getenv()::get, warnings, clock);
+    }
+
+    static RouterSettings readForRun(Path file, Function<String, String> environment, List<String> warnings) {
+        return readForRun(file, environment, warnings, Clock.systemUTC());
+    }
+
+    private static RouterSettings readForRun(
+            Path file, Function<String, String> environment, List<String> warnings, Clock clock) {
+        return YamlFile.read(file, environment, root -> {
+            RouterConfigReader reader = new RouterConfigReader(file, root);
+            RouterSettings settings = reader.settings(clock);
+            reader.warnings.addAll(ConfigFiles.withoutEffect(reader.root, file));
+            warnings.addAll(reader.warnings);
+            return settings;
+        });
+    }
+
+    private RouterConfig basics(Predicate<Path> writable) {
+        Section ctrl = root.requiredSection("ctrl");
+        // The settings for running judge the other keys.
+        ctrl.tolerate(ctrl.keys().toArray(String[]::new));
+        List<TransportAddress> endpoints = ctrl.has("endpoint")
+                ? List.of(ctrl.requiredAddress("endpoint"))
+                : ctrl.texts("endpoints").stream()
+                        .map(text -> endpoint(ctrl, text))
+                        .toList();
+        IdentityConfig identity = Identities.read(root.requiredSection("identity"));
+        Path endpointsFile = ctrl.text("endpointsFile")
+                .map(Path::of)
+                .orElseGet(() -> EndpointsFile.defaultFor(file, identity.cert(), writable));
+        if (!ctrl.has("endpointsFile") && !endpointsFile.equals(EndpointsFile.besideConfig(file))) {
+            // An enrollment by root could write there. It counts until the router has a file of its own.
+            List<TransportAddress> enrolled = new EndpointsFile(EndpointsFile.besideConfig(file)).read();
+            endpoints = enrolled.isEmpty() ? endpoints : enrolled;
+        }
+        return new RouterConfig(
+                file,
+                identity,
+                csr(),
+                endpoints,
+                endpointsFile,
+                List.copyOf(warnings),
+                root.section("proxy").flatMap(RouterConfigReader::proxy));
+    }
+
+    private static TransportAddress endpoint(Section ctrl, String text) {
+        try {
+            return TransportAddress.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw ctrl.wrong("endpoints", text, "type:host:port, such as tls:ctrl.example.net:1280");
+        }
+    }
+
+    private RouterSettings settings(Clock clock) {
+        ConfigFiles.requireVersion(root, file);
+        RouterConfig basics = basics(Files::isWritable);
+        IdentityConfig config = basics.identity();
+        String certificate = config.serverCert();
+        if (certificate == null || Identities.isMissingFile(certificate)) {
+            throw new ConfigException("identity.server_cert is missing: enroll the router first with '"
+                    + ProgramName.typed() + " router enroll " + file + " --jwt FILE'");
+        }
+        Identity identity = Identities.load(config, "identity");
+        Section ctrl = root.requiredSection("ctrl");
+        ctrl.tolerate("endpoint", "endpoints", "endpointsFile");
+        ctrl.ignore("dataDir");
+        ChannelOptions control = ChannelSection.read(ctrl.section("options"), ChannelOptions.CONTROL.forDialer());
+        Duration unresponsive = ctrl.section("heartbeats")
+                .flatMap(h -> h.duration("closeUnresponsiveTimeout"))
+                .orElse(control.closeUnresponsive());
+        RouterSettings.Controllers controllers = new RouterSettings.Controllers(
+                basics.endpoints(),
+                basics.endpointsFile(),
+                new ChannelOptions(
+                        control.helloTimeout(),
+                        longestMessage(),
+                        control.laneBytes(),
+                        unresponsive,
+                        Duration.ZERO,
+                        control.startupDelay(),
+                        control.connectTimeout()),
+                ctrl.duration("defaultRequestTimeout").orElse(Duration.ofSeconds(5)),
+                ctrl.duration("startupTimeout").orElse(Duration.ZERO),
+                basics.proxy(),
+                ctrl.text("bind").map(LocalInterface::new));
+        Supplier<Identity> reloading = ReloadingIdentity.start(config, clock);
+        Optional<RouterSettings.Edge> edge = edge(identity, reloading, clock);
+        RouterSettings settings = new RouterSettings(
+                new RouterId(identity.token()),
+                reloading,
+                ProductVersion.OWN.onTheWire().toString(),
+                controllers,
+                root.section("link")
+                        .map(link -> new LinkSection(link, identity).links())
+                        .orElse(new RouterSettings.Links(List.of(), List.of())),
+                edge,
+                transportDial(),
+                forwarding(),
+                basics.csr(),
+                file.toAbsolutePath().resolveSibling(""),
+                root.section("metrics")
+                        .flatMap(m -> m.duration("reportInterval"))
+                        .orElse(Duration.ofMinutes(1)),
+                HealthChecksSection.read(
+                        root, WebSection.ofRouter(file, warnings, clock).servers(root, reloading, identity)),
+                FleetSection.ofRouter(root, ctrl),
+                tunnel);
+        settings.link().listeners().stream()
+                .map(listener -> listener.advertise())
+                .filter(address -> !address.type().equals("tls"))
+                .forEach(address -> warnings.add(file + ": link.listeners: advertise: " + address
+                        + ": other routers cannot open links there (expected: an address that begins with tls:)"));
+        FixedLimits.checkRouter(root);
+        root.ignore("profile", "trace", "plugins", "enableDebugOps");
+        return settings;
+    }
+
+    private static Optional<HttpProxy> proxy(Section s) {
+        String type = s.requiredText("type");
+        if (type.equals("none")) {
+            s.tolerate("address", "username", "password");
+            return Optional.empty();
+        }
+        if (!type.equals("http")) {
+            throw s.wrong("type", type, "http or none");
+        }
+        TransportAddress address = s.parsed("address", "host:port", text -> TransportAddress.parse("tcp:" + text))
+                .orElseThrow(() -> s.missing("address"));
+        String password = s.text("password").orElse("");
+        return Optional.of(s.text("username")
+                .map(user -> HttpProxy.of(address.host(), address.port(), user, password))
+                .orElseGet(() -> new HttpProxy(address.host(), address.port(), Optional.empty())));
+    }
+
+    private Optional<RouterSettings.Edge> edge(Identity identity, Supplier<Identity> router, Clock clock) {
+        Optional<Section> edge = root.section("edge");
+        List<RouterSettings.EdgeListener> listeners = new ArrayList<>();
+        edge.ifPresent(section -> section.tolerate("csr"));
+        boolean leftOut = false;
+        for (Section s : root.sections("listeners")) {
+            String binding = s.requiredText("binding");
+            if (binding.equals("tunnel")) {
+                s.tolerate("address");
+                List<String> hints = new ArrayList<>();
+                Section options =
+                        s.section("options").orElseGet(() -> new Section(s.at("options"), Map.of(), List.of()));
+                tunnel = Optional.of(TunnelSection.read(options, hints));
+                hints.forEach(hint -> warnings.add(file + ": " + hint));
+                continue;
+            }
+            if (!binding.equals("edge")) {
+                if (!List.of("transport", "transport_udp", "proxy", "proxy_udp").contains(binding)) {
+                    throw new ConfigException(s.at("binding") + ": '" + binding
+                            + "' (expected: edge, tunnel, transport, transport_udp, proxy or proxy_udp)");
+                }
+                s.tolerate("binding", "address", "service", "options");
+                warnings.add(file + ": " + s.at("binding") + ": a " + binding
+                        + " listener is not supported yet, so it is left out");
+                continue;
+            }
+            Optional<String> other = s.address("address")
+                    .map(TransportAddress::type)
+                    .filter(type -> !type.equals("tls") && !type.equals("wss"));
+            if (other.isPresent()) {
+                s.tolerate("options");
+                warnings.add(file + ": " + s.at("address") + ": listening by " + other.get()
+                        + " is not supported yet, so this listener is left out");
+                leftOut = true;
+                continue;
+            }
+            if (edge.isEmpty()) {
+                s.tolerate("binding", "address", "options");
+                warnings.add(
+                        file + ": " + s.at("binding") + ": this listener needs a section 'edge', so it is left out");
+                continue;
+            }
+            listeners.add(edgeListener(s, identity, router, clock));
+        }
+        if (edge.isEmpty() || (listeners.isEmpty() && leftOut)) {
+            return Optional.empty();
+        }
+        if (listeners.isEmpty()) {
+            throw new ConfigException("listeners has no entry with binding: edge, but there is a section 'edge'");
+        }
+        edge.get().ignore("db", "dbSaveIntervalSeconds");
+        int heartbeat = edge.get()
+                .integer("heartbeatIntervalSeconds", 0, Integer.MAX_VALUE)
+                .orElse(60);
+        if (heartbeat < 10 || heartbeat > 60) {
+            warnings.add(
+                    file + ": edge.heartbeatIntervalSeconds: " + heartbeat + " is not within 10 to 60, 60 is used");
+            heartbeat = 60;
+        }
+        RouterSettings.SessionValidation d = RouterSettings.SessionValidation.DEFAULT;
+        return Optional.of(new RouterSettings.Edge(
+                listeners,
+                Duration.ofSeconds(heartbeat),
+                new RouterSettings.SessionValidation(
+                        edge.get()
+                                .integer("sessionValidateChunkSize", 1, 1_000_000)
+                                .orElse(d.chunkSize()),
+                        edge.get().duration("sessionValidateMinInterval").orElse(d.minPause()),
+                        edge.get().duration("sessionValidateMaxInterval").orElse(d.maxPause()))));
+    }
+
+    private RouterSettings.EdgeListener edgeListener(
+            Section s, Identity identity, Supplier<Identity> router, Clock clock) {
+        TransportAddress bind = s.requiredAddress("address");
+        Optional<RouterSettings.BrowserAccess> browsers = bind.type().equals("wss")
+                ? Optional.of(WebSocketSection.read(root.section("transport"), router, clock))
+                : Optional.empty();
+        Section options = s.requiredSection("options");
+        TransportAddress advertise = options.parsed(
+                        "advertise", "host:port", t -> TransportAddress.parse(bind.type() + ":" + t))
+                .orElseThrow(() -> options.missing("advertise"));
+        Identities.requireCovered(
+                browsers.map(access -> access.identity().get()).orElse(identity),
+                advertise.host(),
+                options.at("advertise"));
+        // No current router reads these keys, but every generated file has them.
+        options.tolerate("getSessionTimeout", "lookupSessionTimeout");
+        RouterSettings.EdgeListener d = RouterSettings.EdgeListener.of(bind, advertise);
+        return new RouterSettings.EdgeListener(
+                bind,
+                advertise,
+                ChannelSection.read(Optional.of(options), ChannelOptions.EDGE_LISTENER),
+                options.duration("lookupApiSessionTimeout").orElse(d.lookupApiSessionTimeout()),
+                d.dialTimeout(),
+                XgressSection.read(options),
+                browsers);
+    }
+
+    private RouterSettings.TransportDial transportDial() {
+        RouterSettings.TransportDial dial = RouterSettings.TransportDial.DEFAULT;
+        for (Section s : root.sections("dialers")) {
+            String binding = s.requiredText("binding");
+            Optional<Section> options = s.section("options");
+            if (binding.equals("transport") && options.isPresent()) {
+                dial = new RouterSettings.TransportDial(
+                        options.get()
+                                .duration("connectTimeout")
+                                .filter(t -> !t.isZero())
+                                .orElse(dial.connectTimeout()),
+                        XgressSection.read(options.get()));
+            } else if (SERVED.contains(binding)) {
+                options.ifPresent(without -> without.ignore("connectTimeout", "getCircuitTimeout"));
+            } else {
+                warnings.add(file + ": " + s.at("binding") + ": terminators of binding " + binding
+                        + " are not supported by this router yet");
+            }
+        }
+        return dial;
+    }
+
+    private RouterSettings.Forwarding forwarding() {
+        RouterSettings.Forwarding d = RouterSettings.Forwarding.DEFAULT;
+        Optional<Section> section = root.section("forwarder");
+        if (section.isEmpty()) {
+            return d;
+        }
+        Section f = section.get();
+        f.ignore(
+                "latencyProbeInterval",
+                "linkDialQueueLength",
+                "linkDialWorkerCount",
+                "rateLimitedQueueLength",
+                "rateLimitedWorkerCount",
+                "unresponsiveLinkTimeout",
+                "xgressDialDwellTime",
+                "faultTxInterval");
+        return new RouterSettings.Forwarding(
+                d.faultInterval(),
+                millis(f, "idleTxInterval", d.idleInterval()),
+                millis(f, "idleCircuitTimeout", d.idleCircuitTimeout()),
+                millis(f, "xgressCloseCheckInterval", d.closeCheckInterval()),
+                d.circuitTimeout(),
+                f.integer("xgressDialQueueLength", 1, 10_000).orElse(1000)
+                        + f.integer("xgressDialWorkerCount", 1, 10_000).orElse(128));
+    }
+
+    /**
+     * OpenZiti controllers send the whole data model in one message, with an id for each member of each policy. So the
+     * limit is a share of the memory.
+     */
+    private static int longestMessage() {
+        long heap = Runtime.getRuntime().maxMemory();
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(ChannelOptions.CONTROL.maxMessageBytes(), heap / 3));
+    }
+
+    private static Duration millis(Section s, String key, Duration otherwise) {
+        return s.integer(key, 1, Integer.MAX_VALUE).map(Duration::ofMillis).orElse(otherwise);
+    }
+
+    private static Optional<Section> csrOfEdge(Section edge) {
+        // Another part reads the other keys and warns about them.
+        edge.tolerate(edge.keys().toArray(String[]::new));
+        return edge.section("csr");
+    }
+
+    private RouterSettings.Csr csr() {
+        Section csr = root.section("csr")
+                .or(() -> root.section("edge").flatMap(RouterConfigReader::csrOfEdge))
+                .orElseThrow(() -> new ConfigException("csr is missing (expected: a section csr, or edge.csr)"));
+        Section sans = csr.requiredSection("sans");
+        return new RouterSettings.Csr(
+                csr.text("country").orElse(""),
+                csr.text("province").orElse(""),
+                csr.text("locality").orElse(""),
+                csr.text("organization").orElse(""),
+                csr.text("organizationalUnit").orElse(""),
+                sans.texts("dns"),
+                sans.texts("ip"),
+                sans.texts("email"),
+                sans.texts("uri"));
+    }
+}
