@@ -6,7 +6,7 @@ jvm_options() {
   printf '%s ' -XX:+UseG1GC -Xms64m "-Xmx${ZITI_PEKKO_HEAP:-1g}" -XX:+ExitOnOutOfMemoryError -Djna.nosys=true -Dfile.encoding=UTF-8
   # An idle node gives memory back to the system only after such a collection.
   printf '%s ' -XX:G1PeriodicGCInterval=300000
-  # With less inlining than its default the JVM is done with compiling much sooner (docs/decisions/0007-jvm-options.md). A controller does many different things.
+  # With less inlining than its default the JVM is done with compiling much sooner (docs/internals/decisions/0007-jvm-options.md). A controller does many different things.
   case "$2" in
     controller) printf '%s ' -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 ;;
     *) printf '%s ' -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 ;;

@@ -2,7 +2,7 @@
 #   ZITI_PEKKO_HOST=ctrl2.example.net
 #   ZITI_PEKKO_CONTROLLERS=ctrl1.example.net:1280,ctrl2.example.net:1280,ctrl3.example.net:1280
 #   docker compose -f compose.yaml -f compose.several.yaml up -d
-# The machines of the second and of each further controller first need the folder 'authority' of the first one: docs/several-controllers.md.
+# The machines of the second and of each further controller first need the folder 'authority' of the first one: docs/guides/high-availability.md.
 services:
   controller:
     environment:

@@ -263,7 +263,7 @@ router() {
   elif [ -f router.made ]; then
     old=$(cat router.made)
     [ -z "$old" ] || [ "$old" = "$address" ] \
-      || echo "start-node: this router was made for $old, so ZITI_PEKKO_ADDRESS=$address has no effect: docs/names-and-ports.md tells how to change the name or port of a node" >&2
+      || echo "start-node: this router was made for $old, so ZITI_PEKKO_ADDRESS=$address has no effect: docs/guides/networking.md tells how to change the name or port of a node" >&2
   fi
   advertise_public_address
   [ -z "${ZITI_PEKKO_HEALTH:-}" ] || answer_health_checks

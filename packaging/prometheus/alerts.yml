@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/watching.md tells how to use them.
+# Alert rules for Prometheus. docs/guides/monitoring.md tells how to use them.
 groups:
   - name: ziti-pekko
     rules:
@@ -48,14 +48,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "a certificate of controller {{ $labels.source_id }} ends in {{ $value | humanizeDuration }}"
-          description: "Then nobody can connect to it. docs/certificates.md tells how to renew it."
+          description: "Then nobody can connect to it. docs/guides/certificates.md tells how to renew it."
       - alert: ZitiAuthorityEnds
         expr: ziti_authority_remaining_seconds < 90 * 86400
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "the signing authority of controller {{ $labels.source_id }} ends in {{ $value | humanizeDuration }}"
-          description: "Replace it more than 30 days before. docs/certificates.md tells how."
+          description: "Replace it more than 30 days before. docs/guides/certificates.md tells how."
       - alert: ZitiDialsFail
         expr: >-
           sum(rate(ziti_dials_total{result!="SUCCESS"}[5m])) / sum(rate(ziti_dials_total[5m])) > 0.05

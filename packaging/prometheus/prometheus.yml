@@ -1,4 +1,4 @@
-# An example for Prometheus. docs/watching.md explains it.
+# An example for Prometheus. docs/guides/monitoring.md explains it.
 rule_files:
   - alerts.yml
 scrape_configs:

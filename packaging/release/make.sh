@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes the release whose number stands in the root pom.xml. It pushes nothing. docs/releasing.md describes it.
+# Makes the release whose number stands in the root pom.xml. It pushes nothing. docs/internals/releasing.md describes it.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root"
@@ -41,7 +41,7 @@ check_tree() {
   [ -z "$(git tag --list "$tag")" ] || die "$version is released already: raise <revision> in pom.xml"
   [ "$(grep -m 1 '^## ' CHANGELOG.md)" = "$heading" ] || die "the first section of CHANGELOG.md must have the heading '$heading'"
   grep -q '^- ' <<<"$(notes)" || die "CHANGELOG.md lists no change for $version"
-  outdated=$(grep -nE '(ziti-pekko(-sdk)?[-_:]|<version>)[0-9]+\.[0-9]+\.[0-9]+' README.md docs/{install,sdk}.md | grep -vF "$version" || true)
+  outdated=$(grep -nE '(ziti-pekko(-sdk)?[-_:]|<version>)[0-9]+\.[0-9]+\.[0-9]+' README.md docs/{install,guides/java-sdk}.md | grep -vF "$version" || true)
   [ -z "$outdated" ] || die "these examples name another version than $version:"$'\n'"$outdated"
   ZITI_PEKKO_URL=$(project_address "$root")
   [ -n "$ZITI_PEKKO_URL" ] || die "the POMs need the project's URL, and the git remote 'origin' tells none: add --url https://HOST/PATH"

@@ -9,7 +9,7 @@ export LC_ALL=C
 root=$(cd "$(dirname "$0")/../.." && pwd)
 checkout=$(cd "${1:-$root}" && pwd)
 jdk=${JAVA_HOME:+$JAVA_HOME/bin/}
-# docs/sdk.md tells applications to call these.
+# docs/guides/java-sdk.md tells applications to call these.
 documented=(io/zitipekko/transport/dial/HttpProxy io/zitipekko/transport/provider/NativeCryptography)
 
 die() {

@@ -18,7 +18,7 @@ changed. Values that 'helm upgrade --reuse-values' took from an earlier chart la
 {{- if and $now (not (contains "6262" (toJson (dig "spec" "template" "" $now)))) }}
 {{- fail "the controller has no port for others yet: upgrade it with controller.replicas=1 first" }}
 {{- end }}
-{{- fail (printf "the set of the controller has podManagementPolicy OrderedReady, which cannot start several: run the commands for 'a network of an earlier chart' in docs/several-controllers.md, which hand over its signing authority and then delete the set %s-controller, but not its pod. Then repeat this command with controller.podManagementPolicy=Parallel" $name) }}
+{{- fail (printf "the set of the controller has podManagementPolicy OrderedReady, which cannot start several: run the commands for 'a network of an earlier chart' in docs/guides/high-availability.md, which hand over its signing authority and then delete the set %s-controller, but not its pod. Then repeat this command with controller.podManagementPolicy=Parallel" $name) }}
 {{- end }}
 {{- include "refuseWhileDegraded" (dict "root" . "set" $now) }}
 {{- $addresses := include "addresses" . | splitList "," }}

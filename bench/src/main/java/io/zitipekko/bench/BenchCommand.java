@@ -132,7 +132,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Nullable
     Path home;
 
-    @Option(names = "--charts", description = "Folder for the curves of 'scale' (default: docs/charts).")
+    @Option(names = "--charts", description = "Folder for the curves of 'scale' (default: docs/internals/charts).")
     @Nullable
     Path charts;
 
@@ -180,7 +180,7 @@ public final class BenchCommand implements Callable<Integer> {
         // The curves of a quick run have no meaning, so they stay out of the documentation.
         return quick
                 ? folder.resolve("charts")
-                : Launcher.scriptOfThisRun().resolveSibling("docs").resolve("charts");
+                : Launcher.scriptOfThisRun().resolveSibling("docs/internals/charts");
     }
 
     private static void run(Bench bench, Setting setting) {

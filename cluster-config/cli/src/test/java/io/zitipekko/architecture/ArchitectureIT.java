@@ -20,7 +20,7 @@ import java.util.Arrays;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 
-/** The arrows of docs/architecture.md and rules that a compiler cannot check. */
+/** The arrows of docs/internals/architecture.md and rules that a compiler cannot check. */
 @AnalyzeClasses(packages = "io.zitipekko", importOptions = ProductOnly.class)
 final class ArchitectureIT {
     private static final String TRANSPORT = "io.zitipekko.transport..";

@@ -32,7 +32,7 @@ class ReleaseScriptTest {
         tree.write("pom.xml", "<revision>0.7.0</revision>\n");
         tree.write(
                 "CHANGELOG.md", "# Changelog\n\n## 0.7.0 (unreleased)\n\n### Added\n\n- New.\n\n## 0.6.0\n\n- Old.\n");
-        for (String page : new String[] {"README.md", "docs/install.md", "docs/sdk.md"}) {
+        for (String page : new String[] {"README.md", "docs/install.md", "docs/guides/java-sdk.md"}) {
             tree.write(page, "tar xzf ziti-pekko-0.7.0-linux-x64.tar.gz\n");
         }
         tree.write("bin/mvn", "#!/bin/sh\necho Apache Maven 3.9.9\n");

@@ -141,7 +141,7 @@ class TwoYearsIT {
         return MiniOverlay.await(ZitiContext.connectWhenReachable(applications, home.identityFile(name), options));
     }
 
-    /** Follows docs/certificates.md: a month before the old certificate ends, create a new one with a new key. */
+    /** Follows docs/guides/certificates.md: a month before the old certificate ends, create a new one with a new key. */
     private void renewController() throws IOException {
         PkiFolder pki = new PkiFolder(folder.path().resolve("pki"), clock);
         Path chain = pki.chainFile("intermediate-ca", "ctrl1");

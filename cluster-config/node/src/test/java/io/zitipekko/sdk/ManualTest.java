@@ -20,7 +20,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples in docs/sdk.md compile, and each fits on a screen. */
+/** The examples in docs/guides/java-sdk.md compile, and each fits on a screen. */
 final class ManualTest {
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final int MOST_LINES = 20;
@@ -40,7 +40,7 @@ final class ManualTest {
 
     @Test
     void eachExampleCompiles() throws IOException {
-        List<String> examples = EXAMPLE.matcher(Files.readString(Path.of("../..", "docs", "sdk.md")))
+        List<String> examples = EXAMPLE.matcher(Files.readString(Path.of("../../docs/guides/java-sdk.md")))
                 .results()
                 .map(MatchResult::group)
                 .map(block -> block.substring("```java\n".length(), block.length() - 3))

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Chooses the cryptography of this process: AWS-LC and libsodium, native code behind JCA providers, or the JDK's own. It
  * serves TLS, certificates and tokens. Native code signs, verifies and agrees on keys some twenty times as fast as JDK 17
- * and needs no warm-up; AES-GCM takes little more than half the time (docs/performance.md). The JDK still handles
+ * and needs no warm-up; AES-GCM takes little more than half the time (docs/reference/performance.md). The JDK still handles
  * algorithms and keys that the native providers lack. The choice applies to the whole process, so an application that
  * uses the SDK makes it, not the SDK.
  */

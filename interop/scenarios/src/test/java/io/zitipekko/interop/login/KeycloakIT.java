@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
-/** Users of Keycloak log in to our network with a real browser, as docs/identities.md tells them to. */
+/** Users of Keycloak log in to our network with a real browser, as docs/guides/authentication.md tells them to. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 @Tag("nightly")
