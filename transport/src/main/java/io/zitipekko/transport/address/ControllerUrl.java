@@ -75,6 +75,7 @@ public final class ControllerUrl {
     private static IllegalArgumentException wrong(String text) {
         return new IllegalArgumentException(
                 "controller '" + text
-                        + "' (expected: https://host:port; host names consist of letters, digits, dots, hyphens and underscores)");
+                        + "' (expected: https://host:port; hostnames consist of letters, digits, dots, hyphens and"
+                        + " underscores)");
     }
 }

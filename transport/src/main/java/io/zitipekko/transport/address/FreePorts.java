@@ -52,7 +52,7 @@ public final class FreePorts {
                 return base;
             }
         }
-        throw new IllegalStateException("no " + count + " neighboring ports are free on this machine");
+        throw new IllegalStateException("no " + count + " consecutive ports are free on this machine");
     }
 
     /** Makes this block the current one, unless a process has it already. */

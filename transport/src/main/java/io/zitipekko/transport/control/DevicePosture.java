@@ -21,7 +21,7 @@ public record DevicePosture(String apiSessionId, String identityId, PostureRespo
                     message.headers().string(ControlHeader.DEVICE_IDENTITY).orElse(""),
                     PostureResponses.parseFrom(message.bodyBytes()));
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("the state of a device cannot be read: " + e.getMessage(), e);
+            throw new IllegalArgumentException("device posture cannot be read: " + e.getMessage(), e);
         }
     }
 

@@ -162,12 +162,12 @@ final class ConnectRace extends AbstractActorWithTimers {
     private static String nameFailure(Throwable reason) {
         return reason instanceof UnknownHostException
                 ? "no address is known for this name"
-                : "its address cannot be looked up (" + reason.getMessage() + ")";
+                : "DNS lookup failed (" + reason.getMessage() + ")";
     }
 
     private String reasons() {
         if (!resolved) {
-            return "looking up its address timed out after " + seconds();
+            return "DNS lookup timed out after " + seconds();
         }
         if (tried.isEmpty()) {
             return "this name has no address";
@@ -201,6 +201,6 @@ final class ConnectRace extends AbstractActorWithTimers {
         return tried.values().stream()
                 .flatMap(Optional::stream)
                 .findFirst()
-                .orElseGet(() -> new TimeoutException("no answer after " + seconds()));
+                .orElseGet(() -> new TimeoutException("no response after " + seconds()));
     }
 }

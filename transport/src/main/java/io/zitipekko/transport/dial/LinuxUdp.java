@@ -79,8 +79,9 @@ final class LinuxUdp {
         } catch (LinkageError e) {
             LoggerFactory.getLogger(LinuxUdp.class)
                     .warn(
-                            "UDP ports may answer from another address than the one that was asked, because native"
-                                    + " code cannot be loaded. Bind each port to one address: {}",
+                            "UDP ports may reply from a different address than the one that was"
+                                    + " contacted, because native code cannot be loaded. Bind each port to a"
+                                    + " single address: {}",
                             e.toString());
             return false;
         }

@@ -43,7 +43,7 @@ final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, Byt
         private static final long serialVersionUID = 1;
 
         PasswordWanted() {
-            super("the proxy wants a user name and a password");
+            super("the proxy requires a username and password");
         }
     }
 
@@ -165,7 +165,7 @@ final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, Byt
             if (end < 0) {
                 early = answer;
                 if (answer.size() > MAX_ANSWER) {
-                    refuse("its answer has no end within " + MAX_ANSWER + " bytes");
+                    refuse("its response is longer than " + MAX_ANSWER + " bytes");
                 } else {
                     pull(fromProxy);
                 }
@@ -176,7 +176,7 @@ final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, Byt
             if (!status.matches("HTTP/1\\.[01] 2\\d\\d.*")) {
                 boolean asks = status.matches("HTTP/1\\.[01] 407.*")
                         && BASIC.matcher(head).find();
-                refuse("it answered '" + status + "'", asks ? new PasswordWanted() : null);
+                refuse("it responded '" + status + "'", asks ? new PasswordWanted() : null);
                 return;
             }
             connected = true;
@@ -207,7 +207,7 @@ final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, Byt
         }
 
         private void refuse(String why, @Nullable Exception cause) {
-            DialException refusal = new DialException(target, "proxy " + proxy + " does not connect: " + why, cause);
+            DialException refusal = new DialException(target, "proxy " + proxy + " did not connect: " + why, cause);
             whenConnected.completeExceptionally(refusal);
             failStage(refusal);
         }

@@ -153,7 +153,7 @@ public final class UdpSocket
 
     static void warnOfDrop(InetSocketAddress socket, Datagram datagram, Exception reason) {
         LOG.warn(
-                "UDP port {}: a datagram of {} bytes to {} was dropped, and later ones are without a message: {}",
+                "UDP port {}: dropped a datagram of {} bytes to {} (further drops are not logged): {}",
                 socket.getPort(),
                 datagram.data().size(),
                 TlsPeer.text(datagram.peer()),
@@ -332,14 +332,14 @@ public final class UdpSocket
                     open();
                 } else {
                     failStage(new PortUnreachableException(
-                            "nobody listens at UDP port " + TlsPeer.text(server.address())));
+                            "nothing is listening at UDP port " + TlsPeer.text(server.address())));
                 }
             } else if (message instanceof Terminated) {
                 socket = null;
                 // The address becomes free when Pekko's selector runs next, and another socket makes it run.
                 ask(UdpMessage.simpleSender());
             } else if (message instanceof Udp.SimpleSenderReady) {
-                LOG.warn("UDP port {}: the socket has ended and is opened again", address.getPort());
+                LOG.warn("UDP port {}: the socket closed, reopening it", address.getPort());
                 system.stop(sent._1());
                 open();
             }

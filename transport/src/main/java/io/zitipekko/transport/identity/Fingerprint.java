@@ -30,7 +30,7 @@ public record Fingerprint(String hex) {
         try {
             return ofDer(certificate.getEncoded());
         } catch (CertificateEncodingException e) {
-            throw new IllegalArgumentException("certificate has no DER form", e);
+            throw new IllegalArgumentException("certificate cannot be DER-encoded", e);
         }
     }
 

@@ -101,7 +101,8 @@ public final class Identity {
         List<X509Certificate> leaves = ChainAssembly.serverLeaves(certificates);
         if (leaves.isEmpty()) {
             throw new InvalidIdentityException("identity " + field + ": none of its " + certificates.size()
-                    + " certificates can serve (expected: one that is not a CA and has a DNS or IP alternative name)");
+                    + " certificates is a server certificate (expected: one that is not a CA and has a DNS or IP"
+                    + " SAN)");
         }
         List<X509Certificate> pool = new ArrayList<>(certificates);
         pool.addAll(bundle);
@@ -115,8 +116,8 @@ public final class Identity {
 
     private static void requireMatch(String field, X509Certificate leaf, PrivateKey key) {
         if (!ChainAssembly.belongTogether(leaf, key)) {
-            throw new InvalidIdentityException("identity " + field
-                    + ": the private key does not belong to certificate '" + leaf.getSubjectX500Principal() + "'");
+            throw new InvalidIdentityException("identity " + field + ": the private key does not match certificate '"
+                    + leaf.getSubjectX500Principal() + "'");
         }
     }
 

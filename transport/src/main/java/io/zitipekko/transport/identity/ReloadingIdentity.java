@@ -153,7 +153,8 @@ public final class ReloadingIdentity implements Supplier<Identity>, AutoCloseabl
         } catch (RuntimeException e) {
             // Catches everything, because the watcher must survive any failure.
             unusable.because("identity " + current.token()
-                    + " keeps its old material, the changed files are not usable: " + e.getMessage());
+                    + " keeps its old certificates and keys, because the changed files are not usable: "
+                    + e.getMessage());
         }
     }
 

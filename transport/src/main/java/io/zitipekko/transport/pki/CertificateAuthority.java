@@ -69,7 +69,7 @@ public final class CertificateAuthority {
         }
         if (chain.get(0).getBasicConstraints() < 0) {
             throw new IllegalArgumentException("certificate '" + chain.get(0).getSubjectX500Principal()
-                    + "' is not a certificate authority and cannot sign others");
+                    + "' is not a CA and cannot sign other certificates");
         }
     }
 
@@ -131,7 +131,7 @@ public final class CertificateAuthority {
                     return id;
                 }
             } catch (UntrustedPeerException e) {
-                throw new IllegalStateException("authority's own chain is not usable: " + e.getMessage(), e);
+                throw new IllegalStateException("the CA's own chain is not usable: " + e.getMessage(), e);
             }
         }
         return Optional.empty();
@@ -198,8 +198,8 @@ public final class CertificateAuthority {
         Instant now = clock.instant();
         Instant issuerEnd = issuer.getNotAfter().toInstant();
         if (!now.isBefore(issuerEnd)) {
-            throw new IllegalStateException("certificate authority '" + issuer.getSubjectX500Principal()
-                    + "' expired at " + issuerEnd + " and cannot issue certificates: make a new authority");
+            throw new IllegalStateException("CA '" + issuer.getSubjectX500Principal() + "' expired at " + issuerEnd
+                    + " and cannot issue certificates: create a new CA");
         }
         if (validity.isNegative() || validity.isZero()) {
             throw new IllegalArgumentException("validity: " + validity + " (expected: > 0)");

@@ -46,7 +46,7 @@ public record CertificateSubject(X500Principal name, PublicKey publicKey, Altern
         try {
             return new X500Principal(name.getEncoded());
         } catch (IOException e) {
-            throw new IllegalArgumentException("name '" + name + "' has no DER form", e);
+            throw new IllegalArgumentException("name '" + name + "' cannot be DER-encoded", e);
         }
     }
 }

@@ -59,7 +59,7 @@ public final class CertsOnlyPkcs7 {
             });
             return new ContentInfo(PKCSObjectIdentifiers.signedData, signedData).getEncoded(ASN1Encoding.DL);
         } catch (CertificateEncodingException | IOException e) {
-            throw new IllegalArgumentException("a certificate has no DER form", e);
+            throw new IllegalArgumentException("a certificate cannot be DER-encoded", e);
         }
     }
 

@@ -66,7 +66,7 @@ public final class Csr {
             throw new InvalidCsrException("expected exactly one PEM block " + PEM_TYPE + ", found " + blocks.size()
                     + (blocks.isEmpty()
                             ? ""
-                            : ", first of kind " + blocks.get(0).type()));
+                            : ", first of type " + blocks.get(0).type()));
         }
         byte[] der = blocks.get(0).der();
         if (der == null) {
@@ -89,7 +89,7 @@ public final class Csr {
             PKCS10CertificationRequest request = new PKCS10CertificationRequest(der);
             PublicKey key = publicKey(request.getSubjectPublicKeyInfo());
             if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key))) {
-                throw new InvalidCsrException("the request is not signed by its own key");
+                throw new InvalidCsrException("the CSR is not signed by its own key");
             }
             return new Csr(request, key, requestedNames(request));
         } catch (IOException
@@ -98,7 +98,7 @@ public final class Csr {
                 | PKCSException
                 | RuntimeException e) {
             // Bouncy Castle throws many kinds of runtime exceptions for malformed requests.
-            throw new InvalidCsrException("the certificate request cannot be read: " + e.getMessage(), e);
+            throw new InvalidCsrException("the CSR cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -117,7 +117,7 @@ public final class Csr {
                     new JcaContentSignerBuilder(SignatureAlgorithms.of(keys.getPrivate())).build(keys.getPrivate()));
             return new Csr(request, keys.getPublic(), names);
         } catch (IOException | OperatorCreationException e) {
-            throw new IllegalArgumentException("no request can be made for " + subject, e);
+            throw new IllegalArgumentException("cannot create a CSR for " + subject, e);
         }
     }
 
@@ -171,7 +171,7 @@ public final class Csr {
         try {
             return Pem.block(PEM_TYPE, request.getEncoded());
         } catch (IOException e) {
-            throw new IllegalStateException("a request that was read has a DER form", e);
+            throw new IllegalStateException("a parsed CSR can always be DER-encoded", e);
         }
     }
 

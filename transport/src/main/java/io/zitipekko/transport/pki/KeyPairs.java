@@ -66,9 +66,9 @@ public final class KeyPairs {
                 return new KeyPair(KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(point, curve)), key);
             }
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("the public half of the key cannot be computed: " + e.getMessage(), e);
+            throw new IllegalArgumentException("the public key cannot be derived: " + e.getMessage(), e);
         }
-        throw new IllegalArgumentException("key of kind " + key.getAlgorithm() + " (expected: EC or RSA)");
+        throw new IllegalArgumentException("key type " + key.getAlgorithm() + " (expected: EC or RSA)");
     }
 
     private static KeyPair generate(String algorithm, AlgorithmParameterSpec parameters) {
@@ -77,7 +77,7 @@ public final class KeyPairs {
             generator.initialize(parameters);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK cannot make " + algorithm + " keys", e);
+            throw new IllegalStateException("this JDK cannot generate " + algorithm + " keys", e);
         }
     }
 }

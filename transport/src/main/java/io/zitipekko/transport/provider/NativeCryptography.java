@@ -46,13 +46,13 @@ public final class NativeCryptography {
             return false;
         }
         if (!isOnClassPath()) {
-            LOG.info("cryptography comes from the JDK, because AmazonCorrettoCryptoProvider is not on the class path");
+            LOG.info("using the JDK's cryptography, because AmazonCorrettoCryptoProvider is not on the class path");
             return false;
         }
         Throwable unusable = Corretto.fault();
         if (unusable != null) {
             LOG.info(
-                    "cryptography comes from the JDK, because the native library cannot be loaded: {}",
+                    "using the JDK's cryptography, because the native library cannot be loaded: {}",
                     unusable.toString());
             return false;
         }
@@ -60,7 +60,7 @@ public final class NativeCryptography {
         Security.insertProviderAt(provider, 1);
         Security.insertProviderAt(new X25519Provider(), 2);
         installed = true;
-        LOG.debug("cryptography is native: {}", provider.getInfo());
+        LOG.debug("using native cryptography: {}", provider.getInfo());
         return true;
     }
 

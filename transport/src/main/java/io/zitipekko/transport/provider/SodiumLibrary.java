@@ -64,7 +64,7 @@ public final class SodiumLibrary {
         try {
             Files.createFile(Path.of(file + ".x"));
         } catch (IOException e) {
-            LOG.debug("{} stays after the end of this process: {}", file, e.toString());
+            LOG.debug("{} will be left behind when this process exits: {}", file, e.toString());
         }
     }
 

@@ -74,7 +74,7 @@ final class X25519Provider extends Provider {
             loaded = true;
         } catch (IOException | LinkageError e) {
             Security.removeProvider(NAME);
-            LOG.info("the JDK computes X25519, because libsodium cannot be loaded: {}", e.toString());
+            LOG.info("using the JDK's X25519, because libsodium cannot be loaded: {}", e.toString());
         }
         return loaded;
     }

@@ -39,7 +39,7 @@ public final class RefusalLog implements RefusalSink {
             return;
         }
         if (leftOut.getAsLong() > 0) {
-            log.info("{} more refusals were not logged one by one", leftOut.getAsLong());
+            log.info("{} more refusals suppressed", leftOut.getAsLong());
         }
         log.info("{} from {}", text, peer);
         also.refused(peer, PlainText.of(what), PlainText.of(reason));

@@ -44,9 +44,9 @@ final class Libsodium {
                     ? "libsodium cannot be initialized: its random source or memory is not available"
                     : null;
         } catch (IOException | LinkageError e) {
-            return "libsodium cannot be loaded, so nothing can be encrypted end to end. Install it (Alpine: apk add "
-                    + "libsodium; Debian: apt install libsodium23; Windows on ARM: use a JDK for x64), or let the folder for temporary files be written and "
-                    + "allow programs there (no 'noexec'): " + e;
+            return "libsodium cannot be loaded, so end-to-end encryption is unavailable. Install it (Alpine:"
+                    + " apk add libsodium; Debian: apt install libsodium23; Windows on ARM: use a JDK for x64), or"
+                    + " make the temp folder writable and executable (no 'noexec'): " + e;
         }
     }
 

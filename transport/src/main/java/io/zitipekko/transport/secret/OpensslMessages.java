@@ -163,11 +163,12 @@ final class OpensslMessages {
             }
             boolean agrees = agrees();
             if (!agrees) {
-                LOG.warn("OpenSSL's ChaCha20-Poly1305 differs from libsodium's, so libsodium encrypts everything");
+                LOG.warn("OpenSSL's ChaCha20-Poly1305 differs from libsodium's, so libsodium is used for all"
+                        + " encryption");
             }
             return agrees;
         } catch (LinkageError | SecretStreamException e) {
-            LOG.debug("libsodium encrypts everything, because there is no OpenSSL 3: {}", e.toString());
+            LOG.debug("using libsodium for all encryption, because OpenSSL 3 is not available: {}", e.toString());
             return false;
         }
     }

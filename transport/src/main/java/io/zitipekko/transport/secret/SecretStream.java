@@ -33,7 +33,7 @@ public abstract sealed class SecretStream implements AutoCloseable {
             throw new IllegalStateException("the secret stream is closed");
         }
         if (failed) {
-            throw new SecretStreamException("the secret stream has failed before");
+            throw new SecretStreamException("the secret stream has already failed");
         }
         return state;
     }
@@ -154,7 +154,7 @@ public abstract sealed class SecretStream implements AutoCloseable {
             try {
                 scratch.load(cipher);
                 if (!opened(scratch, length - OVERHEAD)) {
-                    fail("an encrypted message of " + length + " bytes is altered or out of order");
+                    fail("an encrypted message of " + length + " bytes was altered or is out of order");
                 }
                 ByteString plain = scratch.result(length - OVERHEAD);
                 scratch.wipeOutput(length - OVERHEAD);

@@ -25,7 +25,7 @@ public final class SessionKeys implements AutoCloseable {
 
     private byte[] checked(byte[] key) {
         if (wiped) {
-            throw new IllegalStateException("the session keys are wiped: they serve one connection");
+            throw new IllegalStateException("the session keys are wiped: they can be used for only one connection");
         }
         return key;
     }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * message at all. This class names the cause and a remedy, and never a Java class.
  */
 public final class Explanation {
-    private static final String UNEXPECTED = "unexpected error (ZITI_PEKKO_DEBUG=1 shows where)";
+    private static final String UNEXPECTED = "unexpected error (ZITI_PEKKO_DEBUG=1 shows the stack trace)";
 
     private Explanation() {}
 
@@ -98,10 +98,10 @@ public final class Explanation {
 
     private static @Nullable String file(Throwable t) {
         if (t instanceof NoSuchFileException e) {
-            return "there is no file or folder " + e.getFile();
+            return "no such file or folder: " + e.getFile();
         }
         if (t instanceof AccessDeniedException e) {
-            return "this user may not read or write " + e.getFile() + ": change its owner or its rights";
+            return "permission denied for " + e.getFile() + ": change its owner or permissions";
         }
         if (t instanceof FileAlreadyExistsException e) {
             return e.getFile() + " already exists";
@@ -123,7 +123,7 @@ public final class Explanation {
             return "its certificate is not valid yet: check the clocks of both machines";
         }
         if (t instanceof CertPathBuilderException || t instanceof CertPathValidatorException) {
-            return "its certificate comes from an authority that is not trusted here";
+            return "its certificate was issued by an untrusted CA";
         }
         String message = String.valueOf(t.getMessage());
         if (t instanceof CertificateException && message.startsWith("No ")) {
@@ -139,20 +139,20 @@ public final class Explanation {
     private static @Nullable String network(Throwable t) {
         String message = String.valueOf(t.getMessage());
         if (t instanceof UnknownHostException || t instanceof UnresolvedAddressException) {
-            return "no host of this name is known: check its spelling, and the name server";
+            return "unknown host: check its spelling, and the DNS server";
         }
         if (t instanceof SocketTimeoutException
                 || t instanceof HttpTimeoutException
                 || t instanceof ConnectException && message.contains("timed out")) {
-            return "it does not answer in time: is the address right, and does a firewall let this through?";
+            return "it did not respond in time: is the address right, and does the firewall allow the connection?";
         }
         if (t instanceof NoRouteToHostException
                 || message.equals("Network is unreachable")
                 || message.equals("Host is down")) {
-            return "no network route leads there: check the address and this machine's network";
+            return "no route to host: check the address and this machine's network";
         }
         if (t instanceof ConnectException) {
-            return "nothing listens there: is it running, and is the port right?";
+            return "nothing is listening there: is it running, and is the port right?";
         }
         if (t instanceof BindException) {
             return bind(message);
@@ -163,12 +163,12 @@ public final class Explanation {
     private static String bind(String message) {
         String lower = message.toLowerCase(Locale.ROOT);
         if (lower.contains("permission denied")) {
-            return "this user may not listen at ports below 1024: choose a higher one, or give the right"
+            return "this user may not listen on ports below 1024: choose a higher port, or grant the capability"
                     + " (e.g. AmbientCapabilities=CAP_NET_BIND_SERVICE in a systemd unit)";
         }
         return lower.contains("cannot assign") || lower.contains("can't assign")
                 ? "this machine has no such address: use one of its own, or 0.0.0.0 for all"
-                : "another process uses the port: stop it, or choose another port";
+                : "the port is already in use: stop the other process, or choose another port";
     }
 
     /** Checked last, because other failures also end with a closed connection. */
@@ -176,7 +176,7 @@ public final class Explanation {
         return t instanceof ClosedChannelException
                         || t instanceof EOFException
                         || String.valueOf(t.getMessage()).contains("onnection reset")
-                ? "the other side closed the connection"
+                ? "the peer closed the connection"
                 : null;
     }
 

@@ -46,7 +46,7 @@ public final class SavedText {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(longest + 1);
             if (bytes.length > longest) {
-                throw new IOException("it has more than " + longest + " bytes: is it the right file?");
+                throw new IOException("it is larger than " + longest + " bytes: is it the right file?");
             }
             return bytes;
         }

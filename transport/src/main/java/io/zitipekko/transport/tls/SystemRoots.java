@@ -57,7 +57,7 @@ public final class SystemRoots {
                     .toList());
         } catch (IOException | InvalidIdentityException e) {
             LOG.warn(
-                    "SSL_CERT_FILE: {} cannot be read, so its authorities are not trusted: {}",
+                    "SSL_CERT_FILE: {} cannot be read, so its CAs are not trusted: {}",
                     named,
                     Explanation.of(e));
             return system;
@@ -69,7 +69,7 @@ public final class SystemRoots {
             return under(Pem.certificates(Files.readString(file)));
         } catch (IOException | InvalidIdentityException e) {
             LOG.warn(
-                    "{}: cannot be read, so the JDK's list of certificate authorities is used: {}",
+                    "{}: cannot be read, so the JDK's trust store is used: {}",
                     file,
                     Explanation.of(e));
             return manager(null);
@@ -91,8 +91,9 @@ public final class SystemRoots {
     public static String explained(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertPathBuilderException) {
-                return Explanation.of(failure) + ": add the authority to those of the operating system, or name its PEM"
-                        + " file in SSL_CERT_FILE (macOS: only this helps)";
+                return Explanation.of(failure)
+                        + ": add the CA to the operating system's trust store, or set SSL_CERT_FILE to its PEM"
+                        + " file (on macOS only the latter works)";
             }
         }
         return Explanation.of(failure);
@@ -108,7 +109,7 @@ public final class SystemRoots {
             }
             return manager(store);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("no list of trusted authorities", e);
+            throw new IllegalStateException("no list of trusted CAs", e);
         }
     }
 
@@ -122,7 +123,7 @@ public final class SystemRoots {
                 }
             }
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("no list of trusted authorities", e);
+            throw new IllegalStateException("no list of trusted CAs", e);
         }
         throw new IllegalStateException("the JDK has no trust manager for certificates");
     }

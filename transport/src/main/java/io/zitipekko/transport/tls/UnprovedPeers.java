@@ -34,7 +34,7 @@ public final class UnprovedPeers {
     public SSLEngine admit(SSLEngine engine) {
         return hasRoom(engine)
                 ? engine
-                : new RefusingEngine(engine.getSession(), most + " connections wait for a handshake already");
+                : new RefusingEngine(engine.getSession(), most + " connections are already waiting for a handshake");
     }
 
     private synchronized boolean hasRoom(SSLEngine engine) {

@@ -48,7 +48,7 @@ final class ClientFrames {
             if (left == 0 && !isHeaderComplete()) {
                 header[headerLength++] = in[at++];
                 if (headerLength == 2 && (header[1] & 0x80) == 0) {
-                    throw new WebSocketException("a frame of a client is not masked");
+                    throw new WebSocketException("a client frame is not masked");
                 }
                 if (isHeaderComplete()) {
                     begin();
@@ -89,7 +89,7 @@ final class ClientFrames {
         boolean last = (header[0] & 0x80) != 0;
         opcode = header[0] & 0x0f;
         if ((header[0] & 0x70) != 0) {
-            throw new WebSocketException("a frame uses an extension that was not agreed");
+            throw new WebSocketException("a frame uses an extension that was not negotiated");
         }
         int wanted = header[1] & 0x7f;
         maskAt = headerLength - 4;

@@ -28,7 +28,7 @@ final class UpgradeRequest {
         String[] lines = head.split("\r\n", -1);
         String[] request = lines[0].split(" ", -1);
         if (request.length != 3 || !request[2].startsWith("HTTP/1.")) {
-            return refuse("400 Bad Request", "This is no HTTP request");
+            return refuse("400 Bad Request", "This is not an HTTP request");
         }
         int query = request[1].indexOf('?');
         if (!(query < 0 ? request[1] : request[1].substring(0, query)).equals(PATH)) {
@@ -52,7 +52,7 @@ final class UpgradeRequest {
                 || !isKey(key)) {
             return refuse(
                     "426 Upgrade Required\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13",
-                    "This path is a websocket of version 13");
+                    "This path requires websocket version 13");
         }
         return new Answer(
                 true,

@@ -16,7 +16,7 @@ public record WebSocketOptions(Duration handshakeTimeout, Duration pingInterval,
     /** @throws IllegalArgumentException if a ping could not be answered in time */
     public WebSocketOptions {
         if (handshakeTimeout.compareTo(Duration.ZERO) <= 0 || pingInterval.compareTo(Duration.ZERO) <= 0) {
-            throw new IllegalArgumentException("websocket times must be longer than 0");
+            throw new IllegalArgumentException("websocket timeouts must be greater than 0");
         }
         if (pongTimeout.compareTo(pingInterval) <= 0) {
             throw new IllegalArgumentException(

@@ -231,7 +231,7 @@ public final class WebSocketStage extends GraphStage<BidiShape<ByteString, ByteS
             if (timer == Timer.UPGRADE) {
                 failStage(new WebSocketException("no upgrade request within " + options.handshakeTimeout()));
             } else if (timer == Timer.CLOSE) {
-                failStage(new WebSocketException("the client sent an invalid frame, and does not read"));
+                failStage(new WebSocketException("the client sent an invalid frame, and is not reading"));
             } else if (!hasBeenPulled(received)) {
                 // The listener does not read, so it cannot see the client's pongs.
                 lastReceived = System.nanoTime();

@@ -36,6 +36,6 @@ final class FreePortsTest {
 
     @Test
     void failsIfThereAreNotEnoughPorts() {
-        assertThatThrownBy(() -> FreePorts.neighbors(40_000)).hasMessageContaining("no 40000 neighboring ports");
+        assertThatThrownBy(() -> FreePorts.neighbors(40_000)).hasMessageContaining("no 40000 consecutive ports");
     }
 }

@@ -126,7 +126,7 @@ class FlowControlTest {
                 // until it is full
             }
 
-            assertThat(RecordingHandler.of(channel).closeReason()).contains("does not read");
+            assertThat(RecordingHandler.of(channel).closeReason()).contains("is not reading");
             assertThat(channel.closed().toCompletableFuture().get(60, TimeUnit.SECONDS))
                     .isNotNull();
         }
@@ -152,7 +152,7 @@ class FlowControlTest {
 
             Channel closed =
                     channels.stream().filter(Channel::isClosed).findAny().orElseThrow();
-            assertThat(RecordingHandler.of(closed).closeReason()).contains("does not read");
+            assertThat(RecordingHandler.of(closed).closeReason()).contains("is not reading");
             assertThat(open.offer(Lane.DEFAULT, payload(10))).isTrue();
             assertThat(healthy.receive()).isNotNull();
         } finally {

@@ -178,7 +178,7 @@ class TcpDialerTest {
         int port = fullListener("127.0.0.8");
 
         assertThat(failure("slow.test", 80, Duration.ofMillis(300)))
-                .isEqualTo("cannot connect to slow.test:80: looking up its address timed out after 300 ms");
+                .isEqualTo("cannot connect to slow.test:80: DNS lookup timed out after 300 ms");
         assertThat(failure("127.0.0.8", port, Duration.ofMillis(300)))
                 .isEqualTo("cannot connect to 127.0.0.8:" + port + ": timed out after 300 ms");
     }

@@ -102,7 +102,7 @@ final class UdpSocketTest {
                     .failsWithin(PATIENCE)
                     .withThrowableThat()
                     .withMessageContaining(":" + other.getLocalPort())
-                    .withMessageContaining("another process uses the port");
+                    .withMessageContaining("the port is already in use");
         }
         // An address for documentation, which no machine has.
         assertThat(opened(new InetSocketAddress("192.0.2.1", 0)))
@@ -258,7 +258,7 @@ final class UdpSocketTest {
             assertThat(opened(new InetSocketAddress(other.getLocalPort())))
                     .failsWithin(PATIENCE)
                     .withThrowableThat()
-                    .withMessageContaining("another process uses the port");
+                    .withMessageContaining("the port is already in use");
         }
     }
 }

@@ -126,10 +126,10 @@ class IdentityTest {
                 .hasMessageContaining("file:///absolute/path");
         assertThatThrownBy(() -> Identity.load(IdentityConfig.client(
                         cert, "pem:" + Pem.write(KeyPairs.p256().getPrivate()), null)))
-                .hasMessageContaining("does not belong to certificate");
+                .hasMessageContaining("does not match certificate");
         assertThatThrownBy(() -> Identity.load(new IdentityConfig(
                         cert, key, "pem:" + Pem.write(pki.root.certificate()), null, null, List.of())))
-                .hasMessageContaining("can serve");
+                .hasMessageContaining("is a server certificate");
     }
 
     @Test

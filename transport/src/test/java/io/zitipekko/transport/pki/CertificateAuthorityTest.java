@@ -118,7 +118,7 @@ class CertificateAuthorityTest {
 
         assertThatThrownBy(() -> new CertificateAuthority(List.of(leaf), keys.getPrivate()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("not a certificate authority");
+                .hasMessageContaining("not a CA");
     }
 
     /**

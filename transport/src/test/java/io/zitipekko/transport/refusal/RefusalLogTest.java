@@ -104,7 +104,7 @@ class RefusalLogTest {
         assertThat(said())
                 .containsExactly(
                         "hello refused: no such router from /10.0.0.2:1",
-                        "1 more refusals were not logged one by one",
+                        "1 more refusals suppressed",
                         "hello refused: no such router from /10.0.0.2:3");
     }
 
@@ -117,7 +117,7 @@ class RefusalLogTest {
         time.addAndGet(Duration.ofMinutes(1).toNanos());
         limiter.tell("wiki", "connection refused", more -> told.add("refused" + more));
 
-        assertThat(told).containsExactly("refused", "refused (and 999 more failures were not told one by one)");
+        assertThat(told).containsExactly("refused", "refused (and 999 more failures suppressed)");
     }
 
     @Test

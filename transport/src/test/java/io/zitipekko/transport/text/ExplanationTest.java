@@ -34,9 +34,9 @@ class ExplanationTest {
     @Test
     void explainsAMissingFile() {
         assertThat(explained(() -> Files.readString(Path.of("/nowhere/x"))))
-                .isEqualTo("there is no file or folder /nowhere/x");
+                .isEqualTo("no such file or folder: /nowhere/x");
         assertThat(Explanation.of(new CompletionException(new AccessDeniedException("/secret"))))
-                .isEqualTo("this user may not read or write /secret: change its owner or its rights");
+                .isEqualTo("permission denied for /secret: change its owner or permissions");
         assertThat(Explanation.of(new MalformedInputException(1))).contains("not UTF-8");
     }
 
@@ -53,10 +53,10 @@ class ExplanationTest {
                 .build();
 
         assertThat(explained(() -> http.send(nothingThere, HttpResponse.BodyHandlers.ofString())))
-                .contains("nothing listens there");
-        assertThat(explained(() -> new Socket("127.0.0.1", port).close())).contains("nothing listens there");
+                .contains("nothing is listening there");
+        assertThat(explained(() -> new Socket("127.0.0.1", port).close())).contains("nothing is listening there");
         assertThat(explained(() -> http.send(noSuchHost, HttpResponse.BodyHandlers.ofString())))
-                .contains("no host of this name");
+                .contains("unknown host");
     }
 
     @Test
@@ -64,7 +64,7 @@ class ExplanationTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(explained(
                             () -> new ServerSocket(taken.getLocalPort(), 1, InetAddress.getLoopbackAddress()).close()))
-                    .contains("another process uses the port");
+                    .contains("the port is already in use");
         }
         assertThat(Explanation.of(new BindException("Permission denied"))).contains("below 1024");
     }
@@ -91,9 +91,9 @@ class ExplanationTest {
         assertThat(Explanation.of(new UncheckedIOException("cannot write a.json: disk full", cause)))
                 .isEqualTo("cannot write a.json: disk full");
         assertThat(Explanation.of(new ExecutionException(new CompletionException(cause))))
-                .contains("nothing listens there");
+                .contains("nothing is listening there");
         assertThat(Explanation.of(new IOException("request failed", new ClosedChannelException())))
-                .isEqualTo("the other side closed the connection");
+                .isEqualTo("the peer closed the connection");
     }
 
     @Test

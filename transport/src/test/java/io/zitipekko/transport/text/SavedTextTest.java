@@ -49,7 +49,7 @@ class SavedTextTest {
         assertThat(SavedText.readAscii(file, 100)).endsWith("\n-----BEGIN");
         Files.writeString(file, "\uFEFFeyJ.x.y");
         assertThat(SavedText.readAscii(file, 100)).isEqualTo("eyJ.x.y");
-        assertThatThrownBy(() -> SavedText.readAscii(file, 5)).hasMessageContaining("more than 5 bytes");
+        assertThatThrownBy(() -> SavedText.readAscii(file, 5)).hasMessageContaining("larger than 5 bytes");
     }
 
     @Property(seed = "7", tries = 200)

@@ -282,8 +282,9 @@ public final class FrameDecoder {
             return;
         }
         if (!arriving.grow(counted, have, sdk)) {
-            throw new FramingException("message of type " + contentType + " with " + (headersLength + (long) bodyLength)
-                    + " bytes: there is no memory for it while other long messages arrive");
+            throw new FramingException("message of type " + contentType + " with "
+                    + (headersLength + (long) bodyLength)
+                    + " bytes: not enough memory while other large messages are arriving");
         }
         counted = have;
     }

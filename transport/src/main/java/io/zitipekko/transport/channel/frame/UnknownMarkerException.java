@@ -10,6 +10,6 @@ public final class UnknownMarkerException extends FramingException {
     private static final long serialVersionUID = 1L;
 
     UnknownMarkerException(int marker) {
-        super(String.format(Locale.ROOT, "frame begins with %08x (expected: 0306090c)", Integer.reverseBytes(marker)));
+        super(String.format(Locale.ROOT, "frame starts with %08x (expected: 0306090c)", Integer.reverseBytes(marker)));
     }
 }

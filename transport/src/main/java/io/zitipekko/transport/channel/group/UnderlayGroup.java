@@ -208,7 +208,7 @@ public final class UnderlayGroup implements Channel {
             return;
         }
         if (beats.isUnresponsive()) {
-            close("no answer to a heartbeat within " + spec.options().closeUnresponsive());
+            close("no heartbeat response within " + spec.options().closeUnresponsive());
         } else if (beats.isDue()) {
             UnderlaySet now = underlays;
             // Most messages go by the first type. Its underlay may be lost while the others still answer.
@@ -250,7 +250,7 @@ public final class UnderlayGroup implements Channel {
             return true;
         }
         if (closeReason == null) {
-            close("the peer does not read: " + lanes.bytes(lane) + " bytes wait in lane " + lane);
+            close("the peer is not reading: " + lanes.bytes(lane) + " bytes are queued in lane " + lane);
         }
         return false;
     }
@@ -366,7 +366,7 @@ public final class UnderlayGroup implements Channel {
             closeReason = reason;
             open = underlays;
         }
-        log.debug("channel {} closes: {}", spec.connectionId(), reason);
+        log.debug("closing channel {}: {}", spec.connectionId(), reason);
         stopTicking();
         UnderlaySupply supplier = supply;
         if (supplier != null) {

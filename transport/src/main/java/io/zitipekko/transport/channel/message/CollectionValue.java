@@ -78,7 +78,7 @@ final class CollectionValue {
 
     private static int int32(ByteBuffer in) {
         if (in.remaining() < 4) {
-            throw new IllegalArgumentException("header value ends inside a number");
+            throw new IllegalArgumentException("header value is truncated inside a number");
         }
         return in.getInt();
     }

@@ -100,7 +100,7 @@ public final class AcceptingHandshake implements HelloHandshake {
     @Override
     public boolean begin() {
         if (!host.hellos().tryEnter(peer.remote().getAddress())) {
-            host.refusals().refused(peer.remote(), "hello", "too many connections from there without a hello");
+            host.refusals().refused(peer.remote(), "hello", "too many connections from this address without a hello");
             return false;
         }
         place.set(Place.TAKEN);
@@ -183,7 +183,7 @@ public final class AcceptingHandshake implements HelloHandshake {
         }
         if (claim instanceof Claim.Pending pending) {
             if (!mayWait) {
-                return done(refuse("group " + id + " is being created again and again"));
+                return done(refuse("group " + id + " is being created repeatedly"));
             }
             return pending.settled()
                     .handle((group, failure) -> failure)
@@ -222,7 +222,7 @@ public final class AcceptingHandshake implements HelloHandshake {
         ByteString result = result(first, hello, accept, spec.connectionId(), true, echoed);
         return new Outcome.Open(result, info(hello), underlay -> {
             if (!spec.admits(shown)) {
-                settled(Optional.of("it shows a wrong secret for group " + spec.connectionId()));
+                settled(Optional.of("it presented the wrong secret for group " + spec.connectionId()));
                 return null;
             }
             settled(Optional.empty());

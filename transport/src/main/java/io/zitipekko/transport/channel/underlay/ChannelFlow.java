@@ -245,7 +245,7 @@ public final class ChannelFlow extends GraphStage<FlowShape<ByteString, ByteStri
                 handshake.failed(failure);
                 endAfterFlush("the hello failed: " + failure.getMessage());
             } else if (settled.outcome() instanceof HelloHandshake.Outcome.Refuse refuse) {
-                log.debug("an underlay is refused: {}", refuse.reason());
+                log.debug("underlay refused: {}", refuse.reason());
                 append(refuse.write());
                 endAfterFlush(refuse.reason());
             } else if (settled.outcome() instanceof HelloHandshake.Outcome.Open open) {
@@ -314,7 +314,7 @@ public final class ChannelFlow extends GraphStage<FlowShape<ByteString, ByteStri
 
         private void onSignal(Signal signal) {
             if (signal == Signal.NO_ROOM) {
-                endReason = "its long message does not end, and others need the memory";
+                endReason = "its large message is still incomplete, and other connections need the memory";
                 failStage(new ChannelClosedException(endReason));
                 return;
             }
@@ -348,7 +348,7 @@ public final class ChannelFlow extends GraphStage<FlowShape<ByteString, ByteStri
             } else if (moved) {
                 scheduleOnce(Timer.LOOK, LOOK_EVERY);
             } else if (channel.spec().memory().allowance() < STALLED_BYTES) {
-                endReason = "the peer does not read, and there is no memory left for such peers";
+                endReason = "the peer is not reading, and the memory for slow peers is exhausted";
                 failStage(new ChannelClosedException(endReason));
             } else {
                 if (!counted) {

@@ -142,7 +142,7 @@ public final class UnderlayDialer {
             @Override
             public @Nullable UnderlayGroup attach(Underlay underlay, Message result, TlsPeer peer) {
                 if (!group.attach(underlay)) {
-                    joined.completeExceptionally(new HandshakeException("the channel has closed meanwhile"));
+                    joined.completeExceptionally(new HandshakeException("the channel has already closed"));
                     return null;
                 }
                 joined.complete(underlay.info());

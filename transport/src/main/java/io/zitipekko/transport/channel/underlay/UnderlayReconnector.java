@@ -123,7 +123,7 @@ final class UnderlayReconnector implements UnderlaySupply {
         dialing = false;
         if (joined == null) {
             backOff.failed();
-            log.debug("another underlay to {} failed", spec.address(), failure);
+            log.debug("additional underlay to {} failed", spec.address(), failure);
         } else {
             // The group has reported the new underlay, and perhaps its end, before this call.
             backOff.succeeded(System.nanoTime());

@@ -122,8 +122,9 @@ public final class Pem {
                                     RSAPrivateKey.getInstance(der));
                         case "EC PRIVATE KEY" -> ecKey(ECPrivateKey.getInstance(der));
                         default ->
-                            throw new InvalidIdentityException("private key of kind '" + type
-                                    + "' is not supported (expected: PRIVATE KEY, EC PRIVATE KEY or RSA PRIVATE KEY)");
+                            throw new InvalidIdentityException("private key type '" + type
+                                    + "' is not supported (expected: PRIVATE KEY, EC PRIVATE KEY or RSA PRIVATE"
+                                    + " KEY)");
                     };
             ASN1ObjectIdentifier algorithm = info.getPrivateKeyAlgorithm().getAlgorithm();
             String name = KEY_ALGORITHMS.get(algorithm);
@@ -157,7 +158,7 @@ public final class Pem {
             try {
                 text.append(block("CERTIFICATE", certificate.getEncoded()));
             } catch (CertificateEncodingException e) {
-                throw new InvalidIdentityException("certificate has no DER form", e);
+                throw new InvalidIdentityException("certificate cannot be DER-encoded", e);
             }
         }
         return text.toString();

@@ -126,7 +126,8 @@ public final class CertificatePath {
                 candidates,
                 now,
                 leafDatesCount,
-                "no issuer '" + leaf.getIssuerX500Principal() + "' among the anchors or the certificates presented");
+                "no issuer '" + leaf.getIssuerX500Principal()
+                        + "' among the trust anchors or the certificates presented");
         Deque<X509Certificate> path = new ArrayDeque<>();
         path.addLast(leaf);
         if (!search.isTrustedItself(leaf) && !search.reachesAnchor(path)) {
@@ -195,7 +196,7 @@ public final class CertificatePath {
             return false;
         }
         if (!mayIssue(issuer)) {
-            reason = "'" + issuer.getSubjectX500Principal() + "' is not a certificate authority";
+            reason = "'" + issuer.getSubjectX500Principal() + "' is not a CA";
             return false;
         }
         if (usesBrokenHash(certificate)) {
@@ -214,7 +215,7 @@ public final class CertificatePath {
 
     private static String notSigned(X509Certificate certificate, X509Certificate issuer) {
         return "'" + certificate.getSubjectX500Principal() + "' was not signed by the '"
-                + issuer.getSubjectX500Principal() + "' that is known here";
+                + issuer.getSubjectX500Principal() + "' that is trusted here";
     }
 
     /** Whether a path whose names fit also passes every check. */
@@ -240,7 +241,7 @@ public final class CertificatePath {
                 path.stream().skip(1).filter(c -> !isSelfIssued(c)).count();
         if (authoritiesBelowAnchor > anchor.getBasicConstraints()) {
             reason = "'" + anchor.getSubjectX500Principal() + "' allows " + anchor.getBasicConstraints()
-                    + " authorities below itself, found " + authoritiesBelowAnchor;
+                    + " intermediate CAs below it, found " + authoritiesBelowAnchor;
             return false;
         }
         try {
@@ -281,8 +282,8 @@ public final class CertificatePath {
 
     private String datesReason(X509Certificate certificate) {
         return "'" + certificate.getSubjectX500Principal() + "' is valid from "
-                + certificate.getNotBefore().toInstant() + " to "
-                + certificate.getNotAfter().toInstant() + ", now is " + now;
+                + certificate.getNotBefore().toInstant() + " to " + certificate.getNotAfter().toInstant()
+                + ", but the current time is " + now;
     }
 
     private static boolean isValidAt(X509Certificate certificate, Instant now) {

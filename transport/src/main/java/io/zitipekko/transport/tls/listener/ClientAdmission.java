@@ -33,7 +33,7 @@ public final class ClientAdmission extends PeerTrust {
         try {
             admitted = admit.test(presented);
         } catch (RuntimeException e) {
-            throw new CertificateException("client certificate could not be judged: " + e.getMessage(), e);
+            throw new CertificateException("client certificate could not be checked: " + e.getMessage(), e);
         }
         if (!admitted) {
             throw new CertificateException("client certificate '" + chain[0].getSubjectX500Principal() + "' refused");

@@ -71,7 +71,7 @@ final class LastBytes extends Inet.AbstractSocketOption {
             // The pending write fails now. Then Pekko closes the socket and drops the bytes.
             socket.shutdownOutput();
         } catch (IOException e) {
-            log.debug("{} was closed meanwhile: {}", socket, e.getMessage());
+            log.debug("{} was already closed: {}", socket, e.getMessage());
         }
     }
 }

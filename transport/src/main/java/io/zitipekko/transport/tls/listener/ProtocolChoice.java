@@ -44,7 +44,7 @@ final class ProtocolChoice {
         if (chosen == null) {
             throw new RefusedClientHelloException(
                     TlsAlert.NO_APPLICATION_PROTOCOL,
-                    "client offers ALPN " + hello.alpn() + ", served here are " + byName.keySet());
+                    "client offers ALPN " + hello.alpn() + ", but this listener serves " + byName.keySet());
         }
         return chosen;
     }
@@ -55,7 +55,7 @@ final class ProtocolChoice {
         if (protocol == null) {
             throw new RefusedClientHelloException(
                     TlsAlert.NO_APPLICATION_PROTOCOL,
-                    "client offers no ALPN and no protocol here serves such clients, only " + byName.keySet());
+                    "client offers no ALPN, but this listener serves only " + byName.keySet());
         }
         return new Chosen(protocol, TlsServerProtocol.NO_ALPN);
     }

@@ -30,7 +30,7 @@ final class RecordInput {
     /** Adds a socket read. Allowed only after {@link #next} has returned null. */
     void add(ByteString bytes) {
         if (chunk.hasRemaining()) {
-            throw new IllegalStateException("the read before has not been consumed");
+            throw new IllegalStateException("the previous read has not been consumed");
         }
         chunk = ByteBuffer.wrap(bytes.toArrayUnsafe());
     }

@@ -114,12 +114,12 @@ final class TlsLogic extends TimerGraphStageLogic {
     public void onTimer(Object key) {
         if (DEADLINE.equals(key)) {
             abort(new TlsException(
-                    "TLS handshake was not finished within " + stage.handshakeTimeout.toMillis() + " ms"));
+                    "TLS handshake did not finish within " + stage.handshakeTimeout.toMillis() + " ms"));
         } else if (phase == Phase.OPEN && !ending && (isAvailable(stage.cipherOut) || written > writtenBefore)) {
             watch();
         } else if (written > LITTLE) {
             // The socket's stage would keep the bytes as long as the peer keeps the connection. A failure drops them.
-            abort(new TlsException("the peer does not read the end of the connection"));
+            abort(new TlsException("the peer stopped reading while the connection was closing"));
         } else {
             completeStage();
         }

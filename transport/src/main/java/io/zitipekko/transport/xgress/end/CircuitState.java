@@ -105,7 +105,7 @@ final class CircuitState {
 
     void start() {
         if (started) {
-            throw new IllegalStateException("circuit end " + circuitId + " was started before");
+            throw new IllegalStateException("circuit end " + circuitId + " was already started");
         }
         started = true;
         if (closed != null || sendingOpen) {
@@ -230,9 +230,9 @@ final class CircuitState {
             outbound.add(0, payloadHeaders, body);
         }
         if (outbound.isExhausted()) {
-            close(protocol("the circuit's sequence numbers are used up"), true);
+            close(protocol("the circuit's sequence numbers are exhausted"), true);
         } else if (waitedBefore > WAITING_BYTES_LIMIT) {
-            close(protocol("the local side goes on sending with " + waitedBefore + " bytes waiting"), true);
+            close(protocol("the local side keeps sending with " + waitedBefore + " bytes queued"), true);
         }
     }
 
@@ -379,7 +379,7 @@ final class CircuitState {
         if (localFailure != null) {
             close(new CircuitClosed(CircuitClosed.Cause.LOCAL, localFailure), false);
         } else if (acks.isEmpty()) {
-            close(new CircuitClosed(CircuitClosed.Cause.FINISHED, "both directions have ended"), true);
+            close(new CircuitClosed(CircuitClosed.Cause.FINISHED, "both directions have closed"), true);
         } else {
             acks.hurry();
         }
@@ -525,7 +525,7 @@ final class CircuitState {
                 unblock();
             }
             if (now >= closeBy && !options.keepsUntaken()) {
-                dropUntaken("the local side took none of the last data for "
+                dropUntaken("the local side read none of the remaining data for "
                         + options.maxCloseWait().multipliedBy(UNTAKEN_WAITS));
             }
             return;
@@ -534,10 +534,10 @@ final class CircuitState {
             unblock();
         }
         if (now >= startBy) {
-            close(timedOut("the circuit's start did not come within " + options.circuitStartTimeout()), true);
+            close(timedOut("the circuit start did not arrive within " + options.circuitStartTimeout()), true);
         } else if (now >= closeBy) {
             boolean failed = localFailure != null;
-            close(timedOut("the peer did not acknowledge the rest within " + options.maxCloseWait()), !failed);
+            close(timedOut("the peer did not acknowledge the remaining data within " + options.maxCloseWait()), !failed);
         } else {
             outbound.detectTimeouts(now);
         }

@@ -61,7 +61,7 @@ final class Inbound {
             }
             endReceived |= end;
         }
-        return buffer.isExhausted() ? "the circuit's sequence numbers are used up" : null;
+        return buffer.isExhausted() ? "the circuit's sequence numbers are exhausted" : null;
     }
 
     private void finish() {

@@ -101,7 +101,7 @@ class FrameDecoderTest {
 
         assertThatThrownBy(() -> send(sdk(arriving, "longest", ended), 60 << 20))
                 .isInstanceOf(FramingException.class)
-                .hasMessageContaining("no memory");
+                .hasMessageContaining("not enough memory");
         assertThat(ended).isEmpty();
     }
 
@@ -122,7 +122,7 @@ class FrameDecoderTest {
                         send(FrameDecoder.forListener(ROOMY, arriving), 40 << 20);
                     }
                 })
-                .hasMessageContaining("no memory");
+                .hasMessageContaining("not enough memory");
         assertThat(memory.taken()).isLessThan(151 << 20);
     }
 

@@ -35,7 +35,7 @@ class WholeFileTest {
             assumeFalse(Files.isWritable(folder), "root may write everywhere");
 
             assertThat(refusal(file))
-                    .isEqualTo("this user may not read or write " + folder + ": change its owner or its rights")
+                    .isEqualTo("permission denied for " + folder + ": change its owner or permissions")
                     .isEqualTo(refusal(file));
             assertThat(Files.readString(file)).isEqualTo("old");
         } finally {

@@ -108,10 +108,10 @@ class LeafVerifierTest {
         assertThatThrownBy(() -> LeafVerifier.verify(
                         presented(forged, rogue, pki.intermediate.certificate()), pki.rootOnly(), NOW))
                 .isInstanceOf(UntrustedPeerException.class)
-                .hasMessageContaining("not a certificate authority");
+                .hasMessageContaining("not a CA");
         assertThatThrownBy(() -> LeafVerifier.verify(presented(forged), TrustAnchors.of(List.of(rogue)), NOW))
                 .isInstanceOf(UntrustedPeerException.class)
-                .hasMessageContaining("not a certificate authority");
+                .hasMessageContaining("not a CA");
     }
 
     @Test
@@ -142,7 +142,7 @@ class LeafVerifierTest {
         assertThatThrownBy(() -> LeafVerifier.verify(
                         presented(leaf, tooDeepCa), TrustAnchors.of(List.of(below.certificate())), NOW))
                 .isInstanceOf(UntrustedPeerException.class)
-                .hasMessageContaining("allows 0 authorities");
+                .hasMessageContaining("allows 0 intermediate CAs");
     }
 
     @Test
