@@ -63,8 +63,8 @@ final class ActorWatchdog {
             } else if (++part.looksInVain == LOOKS) {
                 String name = part.actor.path().name();
                 LOG.error(
-                        "part '{}' of this controller has taken no message for {} s, so the controller must start again."
-                                + " Please report this fault with the following threads:{}",
+                        "watchdog: actor '{}' unresponsive for {} s; the controller must restart. Please"
+                                + " report this bug with the following thread dump:{}",
                         name,
                         LOOK_EVERY.multipliedBy(LOOKS).toSeconds(),
                         busyThreads());

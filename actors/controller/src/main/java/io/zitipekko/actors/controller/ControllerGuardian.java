@@ -201,7 +201,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
         getContext()
                 .getLog()
                 .error(
-                        "the controller stops, because its part '{}' has ended",
+                        "controller is stopping: actor '{}' terminated",
                         part.getRef().path().name(),
                         cause);
         return Behaviors.stopped();

@@ -44,7 +44,7 @@ final class LeaderGate implements Model {
         note();
         if (!waiting.isEmpty() && model.fault().isEmpty()) {
             fault().ifPresent(reason -> waiting.forEach(answer -> answer.completeExceptionally(new ModelException(
-                    ModelException.Kind.NO_LEADER, reason + "; the next leader may still make this change"))));
+                    ModelException.Kind.NO_LEADER, reason + "; the next leader may still apply this change"))));
         }
     }
 
@@ -64,8 +64,9 @@ final class LeaderGate implements Model {
         long seconds = Duration.ofNanos(nanos.getAsLong() - lastLed).toSeconds();
         return seconds < PATIENCE.toSeconds()
                 ? Optional.empty()
-                : Optional.of("no controller has led for " + seconds
-                        + " s: more than half of the controllers must run and reach each other");
+                : Optional.of("no Raft leader for " + seconds
+                        + " s: quorum is needed, so a majority of the controllers must be running and connected to"
+                        + " each other");
     }
 
     @Override

@@ -53,7 +53,7 @@ class LeaderGateTest {
                 .cause()
                 .isInstanceOfSatisfying(ModelException.class, refusal -> assertThat(refusal.kind())
                         .isEqualTo(ModelException.Kind.NO_LEADER))
-                .hasMessageContaining("more than half of the controllers must run")
+                .hasMessageContaining("quorum is needed, so a majority of the controllers must be running")
                 .as("clients may ask another controller")
                 .hasMessageContaining(ModelException.UNTOUCHED);
         assertThat(gate.fault()).isPresent();
@@ -87,7 +87,7 @@ class LeaderGateTest {
 
         assertThat(answer).isCompletedExceptionally();
         assertThatThrownBy(answer::join)
-                .hasMessageContaining("the next leader may still make this change")
+                .hasMessageContaining("the next leader may still apply this change")
                 .hasMessageNotContaining(ModelException.UNTOUCHED);
     }
 }

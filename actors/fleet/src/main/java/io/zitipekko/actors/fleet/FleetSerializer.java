@@ -60,12 +60,12 @@ public final class FleetSerializer extends SerializerWithStringManifest {
     public Object fromBinary(byte[] bytes, String manifest) throws NotSerializableException {
         Class<? extends FleetMessage> type = BY_NAME.get(manifest);
         if (type == null) {
-            throw new NotSerializableException("unknown message of another member");
+            throw new NotSerializableException("unknown message from another member");
         }
         try {
             return mapper.readValue(bytes, type);
         } catch (IOException e) {
-            throw new NotSerializableException("message '" + manifest + "' of another member: " + e.getMessage());
+            throw new NotSerializableException("message '" + manifest + "' from another member: " + e.getMessage());
         }
     }
 }

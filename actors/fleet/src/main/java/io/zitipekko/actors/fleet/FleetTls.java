@@ -124,7 +124,7 @@ public final class FleetTls implements SSLEngineProvider {
             long now = System.nanoTime();
             long next = nextWarning.get();
             if (now - next >= 0 && nextWarning.compareAndSet(next, now + QUIET.toNanos())) {
-                LOG.warn("the fleet's port refused a peer: {}", PlainText.of(String.valueOf(reason.getMessage())));
+                LOG.warn("fleet port refused a peer: {}", PlainText.of(String.valueOf(reason.getMessage())));
             }
             return reason;
         }

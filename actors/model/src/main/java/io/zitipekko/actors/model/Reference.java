@@ -42,7 +42,7 @@ public record Reference<E extends Entity>(
     public Reference {
         if ((onTargetDeleted == OnTargetDeleted.CLEAN) != (without != null)) {
             throw new IllegalArgumentException(
-                    "reference '" + key.name() + "': 'without' belongs to CLEAN and only to it");
+                    "reference '" + key.name() + "': 'without' is required for CLEAN, and only allowed there");
         }
     }
 

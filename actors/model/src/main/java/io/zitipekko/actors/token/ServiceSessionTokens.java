@@ -77,7 +77,7 @@ public final class ServiceSessionTokens {
                 throw invalid("not a service-session token: z_t is '" + claims.getStringClaim("z_t") + "'");
             }
             if (!claims.getAudience().contains(AUDIENCE)) {
-                throw invalid("a token for " + claims.getAudience() + " (expected: " + AUDIENCE + ")");
+                throw invalid("token audience is " + claims.getAudience() + " (expected: " + AUDIENCE + ")");
             }
             return new ServiceSessionClaims(
                     new SessionId(claims.getJWTID()),
@@ -91,7 +91,7 @@ public final class ServiceSessionTokens {
                             : claims.getIssueTime().toInstant(),
                     claims.getExpirationTime().toInstant());
         } catch (ParseException | IllegalArgumentException e) {
-            throw invalid("a service-session token with unusable claims");
+            throw invalid("service-session token has invalid claims");
         }
     }
 
@@ -107,7 +107,7 @@ public final class ServiceSessionTokens {
         if ("Bind".equals(text)) {
             return PolicyType.BIND;
         }
-        throw invalid("a session type '" + text + "' (expected: Dial or Bind)");
+        throw invalid("session type '" + text + "' (expected: Dial or Bind)");
     }
 
     private static InvalidTokenException invalid(String message) {

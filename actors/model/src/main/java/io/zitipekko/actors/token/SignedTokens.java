@@ -134,7 +134,7 @@ public final class SignedTokens {
         JWTClaimsSet claims = verifyLasting(token);
         Date now = Date.from(clock.instant());
         if (claims.getExpirationTime() == null) {
-            throw invalid("a token without exp");
+            throw invalid("token has no exp");
         }
         if (!claims.getExpirationTime().after(now)) {
             verified.remove(VerifiedTokens.digest(token));
@@ -160,7 +160,7 @@ public final class SignedTokens {
         try {
             return signed(token, VerifiedTokens.digest(token));
         } catch (ParseException | JOSEException | IllegalArgumentException e) {
-            throw invalid("not a readable signed token");
+            throw invalid("not a valid signed JWT");
         }
     }
 
@@ -211,7 +211,7 @@ public final class SignedTokens {
         PublicKey key = checkSignature(jwt);
         JWTClaimsSet claims = jwt.getJWTClaimsSet();
         if (claims == null) {
-            throw invalid("a token without claims");
+            throw invalid("token has no claims");
         }
         verified.put(
                 digest,
@@ -224,21 +224,21 @@ public final class SignedTokens {
     private PublicKey checkSignature(SignedJWT jwt) throws InvalidTokenException, JOSEException {
         JWSHeader header = jwt.getHeader();
         if (header.getKeyID() == null) {
-            throw invalid("a token without kid");
+            throw invalid("token has no kid");
         }
         if (header.getCriticalParams() != null && !header.getCriticalParams().isEmpty()) {
-            throw invalid("a token with critical header parameters");
+            throw invalid("token has critical header parameters");
         }
         Optional<PublicKey> key = trusted.key(new Fingerprint(header.getKeyID()));
         if (key.isEmpty()) {
-            throw invalid("a token signed by a key that no controller of this network has");
+            throw invalid("token is signed by a key that no controller in this network has");
         }
         JWSAlgorithm expected = SigningKey.algorithmOf(key.get());
         if (!expected.equals(header.getAlgorithm())) {
-            throw invalid("a token with algorithm " + header.getAlgorithm() + " (expected: " + expected + ")");
+            throw invalid("token algorithm is " + header.getAlgorithm() + " (expected: " + expected + ")");
         }
         if (!verifies(jwt, key.get(), expected)) {
-            throw invalid("a token whose signature does not verify");
+            throw invalid("token signature is invalid");
         }
         return key.get();
     }

@@ -80,7 +80,7 @@ public final class SigningKey {
                 return JWSAlgorithm.ES512;
             }
         }
-        throw new IllegalArgumentException("no signature algorithm for a key of kind " + key.getAlgorithm()
+        throw new IllegalArgumentException("no signature algorithm for key type " + key.getAlgorithm()
                 + " (expected: RSA, or EC on P-256, P-384 or P-521)");
     }
 

@@ -23,7 +23,7 @@ public interface CertificateFiles {
     CertificateFiles NONE = new CertificateFiles() {
         @Override
         public CompletionStage<Void> writable() {
-            return CompletableFuture.failedFuture(new IllegalStateException("they are not in files"));
+            return CompletableFuture.failedFuture(new IllegalStateException("they are not stored in files"));
         }
 
         @Override

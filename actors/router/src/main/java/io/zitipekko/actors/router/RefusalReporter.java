@@ -71,7 +71,7 @@ public final class RefusalReporter {
             return;
         }
         long more = leftOut.getAsLong();
-        String others = more == 0 ? "" : " (and " + more + " more refusals were not told one by one)";
+        String others = more == 0 ? "" : " (and " + more + " more refusals suppressed)";
         LOG.warn(
                 "{} refused: {} from {} asked for {}: {}{}",
                 name,

@@ -483,8 +483,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
             getContext()
                     .getLog()
                     .error(
-                            "no controller could be reached within {} s at {}; the router stops (ctrl.startupTimeout:"
-                                    + " 0 waits for ever)",
+                            "no controller reachable within {} s at {}; the router is exiting"
+                                    + " (ctrl.startupTimeout: 0 waits forever)",
                             settings.controllers().startupTimeout().toSeconds(),
                             start.controllers());
             return Behaviors.stopped();

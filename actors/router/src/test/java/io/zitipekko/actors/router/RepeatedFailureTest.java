@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class RepeatedFailureTest {
     @Test
     void isNewsEverLessOftenButAtOnceWithAnotherReason() {
-        assertThat(news(100, count -> count < 70 ? "nothing listens there" : "refused"))
+        assertThat(news(100, count -> count < 70 ? "nothing is listening there" : "refused"))
                 .containsExactly(1, 2, 4, 8, 16, 32, 64, 70);
     }
 

@@ -171,7 +171,7 @@ class ControllerDirectoryIT {
         };
         FixedMembers leading = new FixedMembers("ctrl1", "ctrl1", List.of("ctrl1", "ctrl2"));
 
-        LoggingTestKit.warn("the routers do not know yet that this controller leads")
+        LoggingTestKit.warn("routers do not know yet that this controller is the leader")
                 .expect(kit.system(), () -> one.start(leading, unwritable));
     }
 

@@ -41,7 +41,7 @@ class DiskFullIT {
         String output = new String(writer.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(writer.waitFor()).as(output).isZero();
 
-        assertThat(output).contains("refused: UNWRITABLE", "then: UNWRITABLE", "free space on its disk");
+        assertThat(output).contains("refused: UNWRITABLE", "then: UNWRITABLE", "free up disk space");
         int acknowledged = Integer.parseInt(output.replaceAll("(?s).*acknowledged: (\\d+).*", "$1"));
         assertThat(acknowledged).isPositive();
         try (TestControllers controllers = new TestControllers(folder)) {

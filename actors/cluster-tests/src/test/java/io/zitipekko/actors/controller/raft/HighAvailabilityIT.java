@@ -151,7 +151,7 @@ class HighAvailabilityIT {
                         == 1);
 
         assertThatThrownBy(() -> await(cluster.add("n2", address, true).toCompletableFuture()))
-                .hasMessageContaining("has no data or cannot be reached");
+                .hasMessageContaining("has no data or is unreachable");
 
         write("n1", "one");
         assertAllHave(1);
@@ -181,14 +181,14 @@ class HighAvailabilityIT {
 
         assertThatThrownBy(() -> await(cluster.remove("n1").toCompletableFuture()))
                 .hasRootCauseInstanceOf(ModelException.class)
-                .hasMessageContaining("last controller");
+                .hasMessageContaining("last voting member");
         assertThatThrownBy(() -> await(cluster.remove("n7").toCompletableFuture()))
                 .hasMessageContaining("not a member");
         assertThatThrownBy(() -> await(cluster.add("n1", "127.0.0.1:1", false).toCompletableFuture()))
-                .hasMessageContaining("member with a vote already");
+                .hasMessageContaining("already a voting member");
         assertThatThrownBy(
                         () -> await(cluster.transferLeadership(Optional.empty()).toCompletableFuture()))
-                .hasMessageContaining("no other controller");
+                .hasMessageContaining("no other voting member");
     }
 
     @Test
@@ -201,7 +201,7 @@ class HighAvailabilityIT {
             additions.add(cluster.add("n2", address, true).toCompletableFuture());
             additions.add(cluster.add("n2", address, true).toCompletableFuture());
             assertThatThrownBy(() -> await(cluster.add("n2", address, false).toCompletableFuture()))
-                    .hasMessageContaining("being added already");
+                    .hasMessageContaining("already being added");
         });
         additions.forEach(HighAvailabilityIT::await);
         await(cluster.add("n2", controllers.address("n2"), true).toCompletableFuture());
@@ -221,7 +221,7 @@ class HighAvailabilityIT {
                         .add("n2", controllers.address("n2"), true)
                         .toCompletableFuture()))
                 .as("both logs have the same id, because their certificates have the same authority")
-                .hasMessageContaining("another log already");
+                .hasMessageContaining("a different Raft log");
 
         assertThat(controllers.model("n2").view().count(Services.TYPE)).isOne();
         write("n1", "one");
@@ -315,7 +315,7 @@ class HighAvailabilityIT {
         assertThat(failed.cluster().leader()).isEmpty();
         write(other, "made by the next leader");
         assertThat(TestControllers.await(failed.newStart().toCompletableFuture()))
-                .contains("go on without it");
+                .contains("rest of the cluster is making progress without it");
     }
 
     @Test
@@ -358,7 +358,7 @@ class HighAvailabilityIT {
                         left.propose(proposal(put(service("two")))).toCompletableFuture())
                 .failsWithin(Duration.ofMillis(500))
                 .withThrowableThat()
-                .withMessageContaining("no controller has led for 3 s"));
+                .withMessageContaining("no Raft leader for 3 s"));
 
         controllers.restart("n2");
         Awaitility.await().until(() -> left.leader().isPresent());
@@ -516,8 +516,8 @@ class HighAvailabilityIT {
         copy(old, controllers.dataDir("n2"));
 
         assertThatThrownBy(() -> controllers.restart("n2"))
-                .hasMessageContaining("already had change")
-                .hasMessageContaining("remove this controller from the others, empty the folder, and add it again");
+                .hasMessageContaining("already reached index")
+                .hasMessageContaining("remove this controller from the cluster, empty the folder, and add it again");
 
         StoreFolder.markBackup(controllers.dataDir("n2"));
         assertThatThrownBy(() -> controllers.restart("n2")).hasMessageContaining("is a backup");
@@ -549,7 +549,7 @@ class HighAvailabilityIT {
         write("n1", "two");
         assertThatThrownBy(() -> controllers.add("n2", "n1", true))
                 .as("n2 may have changes that the network has lost")
-                .hasMessageContaining("it has another log already");
+                .hasMessageContaining("it already has a different Raft log");
         controllers.add("n4", "n1", true);
 
         assertAllHave(2);

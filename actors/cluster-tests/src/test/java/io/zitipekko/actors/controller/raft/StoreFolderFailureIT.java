@@ -139,7 +139,7 @@ class StoreFolderFailureIT {
         overwrite(segment, at, (byte) (bytes[at] ^ 0x55));
         byte[] damaged = Files.readAllBytes(segment);
 
-        assertOneClearLine(() -> controllers.startAlone("n1"), "is damaged at byte", "backup");
+        assertOneClearLine(() -> controllers.startAlone("n1"), "is corrupt at byte", "backup");
         assertThat(Files.readAllBytes(segment)).as("nothing was changed").isEqualTo(damaged);
     }
 
@@ -149,7 +149,7 @@ class StoreFolderFailureIT {
         Path segment = openSegment();
         overwrite(segment, 9, (byte) 0xff);
 
-        assertOneClearLine(() -> controllers.startAlone("n1"), "is damaged at byte");
+        assertOneClearLine(() -> controllers.startAlone("n1"), "is corrupt at byte");
     }
 
     private ModelView filled() {

@@ -76,7 +76,7 @@ public final class Deletions<M> {
         }
         if (!warned) {
             warned = true;
-            context.getLog().warn("{} could not be deleted yet, trying again: {}", what, cause.toString());
+            context.getLog().warn("could not delete {}, retrying: {}", what, cause.toString());
         }
         retry = context.scheduleOnce(RETRY, context.getSelf(), again);
         return false;

@@ -192,7 +192,8 @@ public final class LockoutKeeper extends AbstractBehavior<LockoutKeeper.Command>
             getContext()
                     .getLog()
                     .warn(
-                            "identity {} could not be enabled at the end of its time, trying again within a minute: {}",
+                            "could not re-enable identity {} after its lockout expired, retrying within"
+                                    + " a minute: {}",
                             message.identity(),
                             cause.toString());
         }

@@ -63,7 +63,7 @@ public final class OrphanReaper extends AbstractBehavior<OrphanReaper.Command> {
     private OrphanReaper(ActorContext<Command> context, TimerScheduler<Command> timers, Model model) {
         super(context);
         this.model = model;
-        this.deletions = new Deletions<>(context, model, "remains of deleted entities");
+        this.deletions = new Deletions<>(context, model, "orphans of deleted entities");
         this.subscription = model.subscribe(commit -> follow(commit, context));
         timers.startTimerWithFixedDelay(new Sweep(), Duration.ZERO, SWEEP_EVERY);
     }

@@ -63,9 +63,8 @@ public final class RemovedMembers {
     public Optional<String> refusal(String id) {
         return entry(id)
                 .filter(removed -> !removed.beingAdded() && !removed.equals(outdated.get(id)))
-                .map(removed -> "controller '" + id
-                        + "' was removed from the controllers of its network: to admit it again, run '"
-                        + ProgramName.typed() + " agent cluster add' on the machine of a member");
+                .map(removed -> "controller '" + id + "' was removed from the cluster: to add it again, run '"
+                        + ProgramName.typed() + " agent cluster add' on a cluster member");
     }
 
     /** The controllers that this one refuses now. */

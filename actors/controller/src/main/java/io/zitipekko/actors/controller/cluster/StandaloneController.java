@@ -63,6 +63,7 @@ record StandaloneController(String self) implements ControllerCluster {
         return CompletableFuture.failedFuture(
                 new ModelException(
                         ModelException.Kind.INVALID,
-                        "this controller has no address for other controllers: set 'cluster.pekko.host' and 'port' in its file"));
+                        "this controller is standalone and has no cluster address: set"
+                                + " 'cluster.pekko.host' and 'port' in its config file"));
     }
 }

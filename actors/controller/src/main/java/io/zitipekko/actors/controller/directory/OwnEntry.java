@@ -70,15 +70,17 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
     /** The reason for a change, with the texts for its failure and for its success after that. */
     private enum Purpose {
         ENTRY(
-                "the other controllers and the routers do not know this controller's present key and addresses yet",
-                "the other controllers know this controller's key and addresses"),
+                "this controller's current key and addresses are not yet published to the other"
+                        + " controllers and the routers",
+                "this controller's key and addresses are published to the cluster"),
         NEW_LEADER(
-                "the routers do not know yet that this controller leads, and send some requests to the last leader",
-                "the routers know that this controller leads"),
+                "routers do not know yet that this controller is the leader, and send some requests to"
+                        + " the previous leader",
+                "routers now know that this controller is the leader"),
         MEMBERS(
-                "controllers were removed or added, but the model does not show it yet: it may still refuse an added one,"
-                        + " or not yet refuse a removed one",
-                "the model shows the removed and added controllers");
+                "a cluster membership change is not in the model yet: an added controller may still be"
+                        + " refused, or a removed one still accepted",
+                "the cluster membership change is now in the model");
 
         private final String lacking;
         private final String done;
@@ -218,9 +220,9 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
             getContext()
                     .getLog()
                     .warn(
-                            "edge.api.address {} is also an address of {}. OpenZiti's clients cannot enroll when another"
-                                    + " controller answers than the one that signed their token; ours can. Give each controller"
-                                    + " its own edge.api.address",
+                            "edge.api.address {} is shared with {}. OpenZiti clients cannot enroll at a"
+                                    + " controller that did not sign their token; ziti-pekko clients can. Give"
+                                    + " each controller its own edge.api.address",
                             address,
                             others);
         }
@@ -296,7 +298,7 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
                 getContext()
                         .getLog()
                         .warn(
-                                "{}; this controller tries again: {}",
+                                "{}; retrying: {}",
                                 purpose.lacking,
                                 Cause.of(written.failure()).getMessage());
             }

@@ -74,12 +74,12 @@ public final class AuthenticatorRenewals {
             Authenticator authenticator, PresentedCertificates presented, String csrPem, Proposal.Source source) {
         if (!(authenticator.credential() instanceof Authenticator.Certificate current) || !current.issuedByNetwork()) {
             return CompletableFuture.failedFuture(new EnrollmentException(
-                    Code.INVALID_CLIENT_CERT, "only a certificate that this network issued can be renewed"));
+                    Code.INVALID_CLIENT_CERT, "only certificates issued by this network can be renewed"));
         }
         Optional<Fingerprint> leaf = presented.leaf().map(Fingerprint::of);
         if (leaf.isEmpty() || !leaf.get().equals(current.fingerprint())) {
             return CompletableFuture.failedFuture(new EnrollmentException(
-                    Code.UNAUTHORIZED, "the connection does not present the certificate that is to be renewed"));
+                    Code.UNAUTHORIZED, "the connection's client certificate is not the one being renewed"));
         }
         return signing.run(() -> sign(authenticator, current, presented, csrPem))
                 .thenCompose(certificate -> propose(
@@ -106,10 +106,10 @@ public final class AuthenticatorRenewals {
             X509Certificate signer = authority.signing().certificate();
             throw new EnrollmentException(
                     Code.CAN_NOT_UPDATE_AUTHENTICATOR,
-                    "a new certificate would not last longer, because the controller's authority '"
-                            + CertificateNames.commonName(signer) + "' ends at "
+                    "a new certificate would not be valid any longer than the current one, because the"
+                            + " signing CA '" + CertificateNames.commonName(signer) + "' expires at "
                             + signer.getNotAfter().toInstant()
-                            + ": an operator must name a new one in edge.enrollment.signingCert");
+                            + ": an operator must set a new CA in edge.enrollment.signingCert");
         }
         SpiffeId name = SpiffeId.identity(
                 authority.trustDomain(), authenticator.identityId().value());
@@ -145,7 +145,7 @@ public final class AuthenticatorRenewals {
                 || current.pendingFingerprint() == null
                 || current.pendingPem() == null) {
             return CompletableFuture.failedFuture(
-                    new EnrollmentException(Code.INVALID_CLIENT_CERT, "no renewal is waiting to be verified"));
+                    new EnrollmentException(Code.INVALID_CLIENT_CERT, "no renewal is pending verification"));
         }
         Fingerprint shown;
         try {
@@ -156,7 +156,7 @@ public final class AuthenticatorRenewals {
         }
         if (!shown.equals(current.pendingFingerprint())) {
             return CompletableFuture.failedFuture(
-                    new EnrollmentException(Code.INVALID_CLIENT_CERT, "that is not the certificate that was issued"));
+                    new EnrollmentException(Code.INVALID_CLIENT_CERT, "the certificate does not match the one that was issued"));
         }
         boolean keepsKey = current.keyRollRequested() && hasSameKey(current.pem(), current.pendingPem());
         return propose(
@@ -168,8 +168,8 @@ public final class AuthenticatorRenewals {
                     if (keepsKey) {
                         // Keep no request: SDKs that cannot make a new key would renew again at each log-in.
                         LOG.warn(
-                                "identity {} renewed its certificate with the old key, although a new one was requested:"
-                                        + " enroll it again to replace the key",
+                                "identity {} renewed its certificate with the old key, although a new"
+                                        + " key was requested: re-enroll it to replace the key",
                                 authenticator.identityId());
                     }
                     return null;

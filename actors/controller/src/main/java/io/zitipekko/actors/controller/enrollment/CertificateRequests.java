@@ -23,11 +23,11 @@ public final class CertificateRequests {
     /** @throws EnrollmentException {@code COULD_NOT_PROCESS_CSR} with the reason */
     public static Csr parse(String pem) {
         if (pem.isBlank()) {
-            throw refused("the certificate request is empty");
+            throw refused("the CSR is empty");
         }
         if (pem.length() > LONGEST) {
             throw refused(
-                    "a certificate request of " + pem.length() + " characters (expected: at most " + LONGEST + ")");
+                    "CSR of " + pem.length() + " characters (expected: at most " + LONGEST + ")");
         }
         Csr csr;
         try {
@@ -66,7 +66,7 @@ public final class CertificateRequests {
                 throw refused("an EC key of " + bits + " bits (expected: P-256, P-384 or P-521)");
             }
         } else {
-            throw refused("a key of kind " + key.getAlgorithm() + " (expected: RSA or EC)");
+            throw refused("key type " + key.getAlgorithm() + " (expected: RSA or EC)");
         }
     }
 

@@ -24,8 +24,9 @@ record ControllerNames(Supplier<List<String>> controlAddresses) {
                 .filter(host -> !isThisMachine(host) && CertificateNames.covers(issued.serverLeaf(), host))
                 .findFirst()
                 .ifPresent(host -> LOG.warn(
-                        "router {} got a server certificate for {}, a host name of the controllers: unless it runs on"
-                                + " that host, delete the router, because it could pose as the controller",
+                        "router {} was issued a server certificate for {}, which is a controller's"
+                                + " hostname: unless it runs on that host, delete the router, because it could"
+                                + " impersonate the controller",
                         issued.answer().routerId(),
                         host));
         return issued;

@@ -54,8 +54,8 @@ public final class OpenEnrollments {
                 .thenCompose(this::replace)
                 .exceptionally(failure -> {
                     LOG.warn(
-                            "enrollment tokens are not signed with the controller's new key, so clients refuse them:"
-                                    + " {}",
+                            "could not re-sign enrollment tokens with the controller's new key, so"
+                                    + " clients will refuse them: {}",
                             Cause.of(failure).getMessage());
                     return null;
                 });
@@ -102,7 +102,7 @@ public final class OpenEnrollments {
                 .handle((commit, failure) -> {
                     if (failure != null) {
                         LOG.debug(
-                                "enrollment {} keeps its token: {}",
+                                "could not re-sign the token of enrollment {}: {}",
                                 old.id(),
                                 Cause.of(failure).getMessage());
                     }
@@ -120,9 +120,9 @@ public final class OpenEnrollments {
         if (!replaced.isEmpty()) {
             int more = replaced.size() - MOST_NAMED;
             LOG.warn(
-                    "the key that signed them is no longer used, so clients refuse the files of {} open enrollments that were"
-                            + " handed out before: hand them out again ('edge list enrollments -j' shows the new"
-                            + " tokens) to {}{}",
+                    "the signing key has changed, so clients will refuse the tokens already distributed"
+                            + " for {} pending enrollments: distribute the new tokens (see 'edge list enrollments"
+                            + " -j') to {}{}",
                     replaced.size(),
                     String.join(", ", replaced.subList(0, Math.min(replaced.size(), MOST_NAMED))),
                     more > 0 ? " and " + more + " more" : "");

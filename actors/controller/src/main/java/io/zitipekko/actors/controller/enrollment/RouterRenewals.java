@@ -119,8 +119,8 @@ public final class RouterRenewals {
         if (now.isBefore(renewed.plus(PAUSE_IN_LAST_WEEK))) {
             throw new EnrollmentException(
                     Code.SERVER_TOO_MANY_REQUESTS,
-                    "the router has new certificates already, and later ones would also end at " + end
-                            + " with the controller's authority: name a new one in edge.enrollment.signingCert");
+                    "the router's certificates were just renewed, and newer ones would also expire at " + end
+                            + " with the signing CA: set a new CA in edge.enrollment.signingCert");
         }
     }
 
@@ -132,7 +132,7 @@ public final class RouterRenewals {
                     String pem = router.unverifiedCertPem();
                     if (unverified == null || pem == null) {
                         throw new EnrollmentException(
-                                Code.COULD_NOT_VALIDATE, "router '" + id + "' has no certificate to be verified");
+                                Code.COULD_NOT_VALIDATE, "router '" + id + "' has no certificate pending verification");
                     }
                     if (!unverified.equals(firstLeaf(clientCertPem))) {
                         throw new EnrollmentException(

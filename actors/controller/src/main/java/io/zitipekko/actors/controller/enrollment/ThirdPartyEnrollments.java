@@ -76,7 +76,7 @@ final class ThirdPartyEnrollments {
                         .isEmpty()) {
             throw new EnrollmentException(
                     Code.ENROLLMENT_CA_NOT_VALID,
-                    "The certificate authority of the enrollment is not verified or enrolls nobody");
+                    "The enrollment's CA is not verified or has enrollment disabled");
         }
         Instant now = clock.instant();
         ThirdPartyCas.Proved proved = proved(
@@ -94,7 +94,7 @@ final class ThirdPartyEnrollments {
         Instant now = clock.instant();
         if (!enrollingByThemselves.any(view)) {
             throw new EnrollmentException(
-                    Code.ENROLLMENT_NO_VALID_CAS, "No certificate authority of this network enrolls by itself");
+                    Code.ENROLLMENT_NO_VALID_CAS, "No CA in this network has auto-enrollment enabled");
         }
         ThirdPartyCas.Proved proved =
                 proved(() -> enrollingByThemselves.verify(presented, view, now), now, Code.CERT_FAILED_VALIDATION);
@@ -108,7 +108,7 @@ final class ThirdPartyEnrollments {
                     .or(() -> ExternalIds.of(claim, leaf))
                     .orElseThrow(() -> new EnrollmentException(
                             Code.MISSING_CERT_CLAIM,
-                            "The client certificate lacks the external id that its authority's claim selects"));
+                            "The client certificate lacks the external id that its CA's externalIdClaim selects"));
         }
         IdentityId id = new IdentityId(ids.next());
         List<Change> changes = new ArrayList<>();
@@ -197,7 +197,7 @@ final class ThirdPartyEnrollments {
 
     /** Another identity has the certificate. */
     static EnrollmentException inUse() {
-        return new EnrollmentException(Code.CERT_IN_USE, "The client certificate is in use already");
+        return new EnrollmentException(Code.CERT_IN_USE, "The client certificate is already in use");
     }
 
     @FunctionalInterface
@@ -217,11 +217,11 @@ final class ThirdPartyEnrollments {
                 || now.isAfter(leaf.getNotAfter().toInstant())) {
             throw failed(
                     refusal,
-                    "it is valid from " + leaf.getNotBefore().toInstant() + " to "
-                            + leaf.getNotAfter().toInstant() + " only");
+                    "it is only valid from " + leaf.getNotBefore().toInstant() + " to "
+                            + leaf.getNotAfter().toInstant());
         }
         if (!forClients(leaf)) {
-            throw failed(refusal, "its extended key usage is not for clients");
+            throw failed(refusal, "its extended key usage does not allow client authentication");
         }
         return proved;
     }

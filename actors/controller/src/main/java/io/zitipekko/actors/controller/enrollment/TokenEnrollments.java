@@ -103,9 +103,9 @@ public final class TokenEnrollments {
                         return CompletableFuture.completedFuture(token);
                     }
                     LOG.debug(
-                            "token for an enrollment refused: {}",
+                            "enrollment token refused: {}",
                             failure == null
-                                    ? "it is by signer " + token.signer().id()
+                                    ? "it was issued by signer " + token.signer().id()
                                     : Cause.of(failure).getMessage());
                     return verified(bearers, signer, at + 1).toCompletableFuture();
                 })
@@ -121,13 +121,13 @@ public final class TokenEnrollments {
                 : ClaimSelector.texts(token.claims(), signer.enrollAttributeClaimsSelector());
         if (externalId.isEmpty() || name.isEmpty() || attributes.isEmpty()) {
             LOG.debug(
-                    "token of signer {} enrolls nobody: it lacks {}",
+                    "cannot enroll with a token of signer {}: missing {}",
                     signer.id(),
                     externalId.isEmpty()
                             ? signer.claimsProperty()
                             : name.isEmpty()
                                     ? signer.enrollNameClaimsSelector()
-                                    : "texts at " + signer.enrollAttributeClaimsSelector());
+                                    : "strings at " + signer.enrollAttributeClaimsSelector());
             throw invalidToken();
         }
         return new Claims(signer, externalId.get(), name.get(), attributes.get());
@@ -141,11 +141,13 @@ public final class TokenEnrollments {
         }
         if (!(toCertificate ? signer.enrollToCertEnabled() : signer.enrollToTokenEnabled())) {
             throw notAllowed(
-                    "signer " + signer.id() + " does not enroll to a " + (toCertificate ? "certificate" : "token"));
+                    "signer " + signer.id() + " does not allow enrollment to a "
+                            + (toCertificate ? "certificate" : "token"));
         }
         if (!toCertificate && !signer.useExternalId()) {
             throw notAllowed("signer " + signer.id()
-                    + " finds identities by id, so that the new one could never log in: set its useExternalId");
+                    + " matches identities by id, so the new identity could never log in: enable useExternalId on"
+                    + " the signer");
         }
         Optional<AuthPolicy> policy = view.get(AuthPolicies.TYPE, signer.enrollAuthPolicyId());
         if (policy.filter(known ->

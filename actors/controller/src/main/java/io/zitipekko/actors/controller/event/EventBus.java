@@ -24,7 +24,7 @@ public final class EventBus {
             try {
                 subscriber.accept(event);
             } catch (RuntimeException e) {
-                LOG.warn("a subscriber of events failed on {}", event, e);
+                LOG.warn("event subscriber failed on {}", event, e);
             }
         }
     }

@@ -237,12 +237,12 @@ final class LiveFabricDirectory implements FabricDirectory {
                         throw new IllegalStateException(
                                 Cause.of(failure) instanceof TimeoutException
                                         ? "router '" + router
-                                                + "' does not answer this order: OpenZiti's routers do not" + " know it"
+                                                + "' did not answer: OpenZiti routers do not support this command"
                                         : String.valueOf(Cause.of(failure).getMessage()),
                                 failure);
                     }
                     if (!Results.isSuccess(answer)) {
-                        throw new IllegalStateException("router '" + router + "' refuses: " + answer.bodyText());
+                        throw new IllegalStateException("router '" + router + "' refused: " + answer.bodyText());
                     }
                     return null;
                 });
@@ -286,7 +286,7 @@ final class LiveFabricDirectory implements FabricDirectory {
                             + diff.getDetail())
                     .toList();
         } catch (InvalidProtocolBufferException e) {
-            throw new CompletionException("the router's answer cannot be decoded", e);
+            throw new CompletionException("the router's response cannot be decoded", e);
         }
     }
 
@@ -300,7 +300,7 @@ final class LiveFabricDirectory implements FabricDirectory {
                             (first, second) -> first));
             return new Inspection(response.getSuccess(), List.copyOf(response.getErrorsList()), values);
         } catch (InvalidProtocolBufferException e) {
-            throw new CompletionException("the router's answer cannot be decoded", e);
+            throw new CompletionException("the router's response cannot be decoded", e);
         }
     }
 }

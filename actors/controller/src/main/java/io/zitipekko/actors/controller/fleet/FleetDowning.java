@@ -88,7 +88,7 @@ final class FleetDowning extends AbstractBehavior<FleetDowning.Command> {
         }
         if (decides(state, silent)) {
             LOG.info(
-                    "{} was silent for too long and leaves the fleet's cluster",
+                    "{} was unreachable for too long: removing it from the fleet's cluster",
                     m.member().address());
             cluster.manager().tell(new Down(m.member().address()));
         }

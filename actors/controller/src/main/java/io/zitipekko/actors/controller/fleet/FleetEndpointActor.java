@@ -110,8 +110,8 @@ final class FleetEndpointActor extends AbstractBehavior<FleetEndpoint.Command> {
     }
 
     static String full(FleetSettings settings) {
-        return "the cluster has all its " + settings.mostRouters()
-                + " routers (fleet.mostRouters in the controllers' files)";
+        return "the cluster has reached its limit of " + settings.mostRouters()
+                + " routers (fleet.mostRouters in the controllers' config files)";
     }
 
     /** A router knocks first. So only one whose place was lost meanwhile, or one with a fault, is refused here. */
@@ -121,7 +121,7 @@ final class FleetEndpointActor extends AbstractBehavior<FleetEndpoint.Command> {
         Address from = FleetStreams.origin(getContext().getSystem(), m);
         boolean room = channels.getOrDefault(from, 0) < MOST_CHANNELS;
         if (!room || !answer(from).open()) {
-            LOG.debug("{} may not enter: {}", from, room ? "it has no place" : MOST_CHANNELS + " channels are open");
+            LOG.debug("{} refused: {}", from, room ? "it has not been admitted" : MOST_CHANNELS + " channels are open");
             streams.join(Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()))
                     .run(controller);
             return this;

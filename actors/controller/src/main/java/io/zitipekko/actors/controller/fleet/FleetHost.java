@@ -224,8 +224,8 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
         ActorSystem<?> started = m.system();
         if (started == null) {
             LOG.warn(
-                    "the fleet's port {} cannot be opened, so routers stay on ordinary control channels; it is"
-                            + " tried again every half minute: {}",
+                    "cannot open fleet port {}, so routers keep using regular control channels; retrying"
+                            + " every 30 s: {}",
                     own(),
                     m.failure() == null ? "no reason" : Explanation.of(m.failure()));
             notBefore = System.nanoTime() + RETRY_PORT_NANOS;
@@ -293,7 +293,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
             apartSince = System.nanoTime();
         } else if (System.nanoTime() - apartSince > PATIENCE_NANOS) {
             LOG.info(
-                    "this controller leaves its fleet cluster and joins that of controller {}",
+                    "leaving this controller's fleet cluster to join that of controller {}",
                     home.get().id());
             apartSince = 0;
             invitation.withdraw();

@@ -107,8 +107,8 @@ public final class CertificateLogin {
         if (claim == null || identity.isEmpty()) {
             return new LoginCheck.Failed("no authenticator has the certificate " + Fingerprint.of(leaf)
                     + externalId
-                            .map(id -> ", and no identity the external id '" + PlainText.of(id) + "'")
-                            .orElse(", and it gives no external id"));
+                            .map(id -> ", and no identity has the external id '" + PlainText.of(id) + "'")
+                            .orElse(", and it contains no external id"));
         }
         return admit(
                 new LoginCheck.Passed(
@@ -135,16 +135,16 @@ public final class CertificateLogin {
         Optional<AuthPolicy> policy = view.get(AuthPolicies.TYPE, identity.authPolicyId());
         if (policy.isEmpty() || !policy.get().certAllowed()) {
             return refused(
-                    proved, "the authentication policy of identity " + identity.id() + " admits no certificates");
+                    proved, "the authentication policy of identity " + identity.id()
+                            + " does not allow certificate login");
         }
         boolean expired = now.isAfter(leaf.getNotAfter().toInstant());
         boolean early = now.isBefore(leaf.getNotBefore().toInstant());
         if (early || expired && !policy.get().certAllowExpired()) {
             return refused(
                     proved,
-                    "the client certificate is valid from "
-                            + leaf.getNotBefore().toInstant() + " to "
-                            + leaf.getNotAfter().toInstant() + " only");
+                    "the client certificate is only valid from " + leaf.getNotBefore().toInstant() + " to "
+                            + leaf.getNotAfter().toInstant());
         }
         return proved;
     }

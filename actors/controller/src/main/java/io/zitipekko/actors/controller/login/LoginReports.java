@@ -50,8 +50,8 @@ public final class LoginReports {
         String reason = model.view()
                 .find(Mfas.TYPE, Mfas.BY_IDENTITY, identity.value())
                 .filter(mfa -> mfa.paused(now))
-                .map(mfa -> "too many wrong one-time passwords, so all are refused until " + mfa.pausedUntil())
-                .orElse("wrong one-time password");
+                .map(mfa -> "too many wrong TOTP codes: all codes are refused until " + mfa.pausedUntil())
+                .orElse("wrong TOTP code");
         refused(identity, null, Method.ONE_TIME_PASSWORD, remoteAddress, reason);
     }
 
@@ -69,7 +69,7 @@ public final class LoginReports {
         told.tell(
                 remoteAddress,
                 whose + plain,
-                more -> LOG.info("log-in{} from {} refused: {}{}", whose, remoteAddress, plain, more));
+                more -> LOG.info("login{} from {} refused: {}{}", whose, remoteAddress, plain, more));
         publish(identityId, authenticatorId, method, remoteAddress, reason, false);
     }
 

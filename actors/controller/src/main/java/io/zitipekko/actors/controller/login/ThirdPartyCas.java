@@ -73,7 +73,7 @@ public final class ThirdPartyCas {
                 // Try the next authority.
             }
         }
-        throw new UntrustedPeerException("no single certificate authority has issued the certificates of " + peer);
+        throw new UntrustedPeerException("no single CA issued the certificates of " + peer);
     }
 
     /** Verifies certificates in the same way, with only one authority. */
@@ -85,7 +85,7 @@ public final class ThirdPartyCas {
             }
         }
         throw new UntrustedPeerException(
-                "certificate authority " + ca + " may not be used here (expected: verified and enabled for this use)");
+                "CA " + ca + " cannot be used here (expected: verified, and enabled for this purpose)");
     }
 
     private Known current(ModelView view) {

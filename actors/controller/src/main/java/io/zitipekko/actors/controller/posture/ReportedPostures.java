@@ -148,9 +148,9 @@ public final class ReportedPostures {
                     "devices",
                     "forgotten",
                     more -> LOG.warn(
-                            "forgot the posture of session {}, because the reports of all devices take more than {} MiB,"
-                                    + " a 32nd of the heap. Routers that connect later refuse it where a posture check"
-                                    + " applies, until it reports again. Set a larger ZITI_PEKKO_HEAP{}",
+                            "evicted the posture data of session {}: posture data exceeds {} MiB, 1/32"
+                                    + " of the heap. Until the device reports again, routers that connect later"
+                                    + " will fail its posture checks. Set a larger ZITI_PEKKO_HEAP{}",
                             oldest,
                             MAX_TOTAL >> 20,
                             more));

@@ -72,7 +72,7 @@ final class LogLink implements ReplicatedLog, ReplicatedLog.Listener {
     public CompletionStage<Outcome> append(byte[] entry) {
         ReplicatedLog started = log;
         return started == null
-                ? CompletableFuture.failedFuture(new RaftLogException("model log is not running"))
+                ? CompletableFuture.failedFuture(new RaftLogException("Raft log is not running"))
                 : started.append(entry);
     }
 
@@ -143,7 +143,7 @@ final class LogLink implements ReplicatedLog, ReplicatedLog.Listener {
 
     private static CompletionStage<Void> notStarted() {
         return CompletableFuture.failedFuture(
-                new ModelException(ModelException.Kind.NO_LEADER, "model log is not running"));
+                new ModelException(ModelException.Kind.NO_LEADER, "Raft log is not running"));
     }
 
     /** Ratis may elect this member before its start method has returned. */

@@ -26,9 +26,8 @@ final class ModelGuard {
                     .onMessage(Stop.class, stop -> Behaviors.stopped())
                     .onSignal(Terminated.class, terminated -> {
                         failed.accept(new RaftLogException(
-                                "actor '" + terminated.getRef().path().name()
-                                        + "' of the model failed, see the line before this one: start this"
-                                        + " controller again"));
+                                "model actor '" + terminated.getRef().path().name()
+                                        + "' failed (see the previous log line): restart this controller"));
                         return Behaviors.same();
                     })
                     .build();

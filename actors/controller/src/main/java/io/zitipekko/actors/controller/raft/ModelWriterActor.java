@@ -174,7 +174,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
         } else if (queue.size() >= MAX_QUEUE) {
             refuse(
                     submit,
-                    new ModelException(Kind.OVERLOADED, MAX_QUEUE + " changes wait already: try again in a moment"));
+                    new ModelException(Kind.OVERLOADED, MAX_QUEUE + " changes are already queued: retry shortly"));
         } else {
             known.add(submit.call());
             EntityTables entities = replica.state().entities();
@@ -285,7 +285,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
             }
         } else {
             if (appended.fault() != null) {
-                getContext().getLog().warn("model log took no entry: {}", RaftLogException.reason(appended.fault()));
+                getContext().getLog().warn("Raft append failed: {}", RaftLogException.reason(appended.fault()));
             }
             batch.forEach(this::sendElsewhere);
         }
@@ -446,7 +446,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
                         > MAX_SET_BYTES) {
             throw new ModelException(
                     Kind.INVALID,
-                    "the change takes " + length + " bytes (expected: up to " + MAX_SET_BYTES + "): split it");
+                    "the change is " + length + " bytes (expected: up to " + MAX_SET_BYTES + "): split it");
         }
         return DecidedChanges.divided(proposal.author(), decision.cleaned(), MAX_BATCH_BYTES);
     }
@@ -462,8 +462,8 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
     }
 
     private void refuseFaulty(Submit submit, Throwable fault) {
-        getContext().getLog().error("a rule of the model failed on proposal {}", submit.call(), fault);
-        refuse(submit, new ModelException(Kind.INVALID, "the change cannot be judged: " + fault));
+        getContext().getLog().error("a model rule failed on proposal {}", submit.call(), fault);
+        refuse(submit, new ModelException(Kind.INVALID, "the change cannot be validated: " + fault));
     }
 
     private void sendElsewhere(Examined waiting) {

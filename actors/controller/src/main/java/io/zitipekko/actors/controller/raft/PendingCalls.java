@@ -36,7 +36,7 @@ final class PendingCalls {
     Waiting register(Proposal proposal) {
         if (waiting.size() >= LIMIT) {
             throw new ModelException(
-                    ModelException.Kind.OVERLOADED, LIMIT + " changes wait already: try again in a moment");
+                    ModelException.Kind.OVERLOADED, LIMIT + " changes are already queued: retry shortly");
         }
         CallId call = new CallId(origin, numbers.incrementAndGet());
         Waiting entry = new Waiting(call, proposal, new CompletableFuture<>());

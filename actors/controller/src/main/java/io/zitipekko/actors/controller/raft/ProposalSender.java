@@ -173,8 +173,8 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
                         call,
                         new ModelException(
                                 ModelException.Kind.NO_LEADER,
-                                "no controller took the change within " + deadline.toSeconds()
-                                        + " s: it may or may not have happened"));
+                                "no controller confirmed the change within " + deadline.toSeconds()
+                                        + " s: it may or may not have been applied"));
             } else if (now - route.nextSend() >= 0) {
                 send(call, route.giveUp());
             }

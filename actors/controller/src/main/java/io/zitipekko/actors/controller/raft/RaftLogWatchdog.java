@@ -84,7 +84,8 @@ final class RaftLogWatchdog implements AutoCloseable {
         if (stopped) {
             link.failed(
                     new RaftLogException(
-                            "the Raft log stopped after an error: see the lines before this one, then restart this controller"));
+                            "the Raft log stopped after an error: see the preceding log lines, then"
+                                    + " restart this controller"));
         }
         stopped = link.stopped();
         OptionalLong last = unstored;
@@ -92,7 +93,7 @@ final class RaftLogWatchdog implements AutoCloseable {
         boolean hangs = unstored.isPresent() && unstored.equals(last);
         if (hangs) {
             if (!hung) {
-                LOG.warn("the disk of data folder '{}' has stored nothing for {} s", folder, EVERY.toSeconds());
+                LOG.warn("disk stalled: data folder '{}' has completed no write for {} s", folder, EVERY.toSeconds());
             }
             resign.run();
         }
@@ -109,8 +110,9 @@ final class RaftLogWatchdog implements AutoCloseable {
                 // The open files still take changes, but nobody finds these again.
                 link.failed(
                         new RaftLogException(
-                                "data folder '" + folder + "' was deleted or moved while this controller"
-                                        + " ran, so it takes no changes: stop it, put the folder or a backup back, and start it again"));
+                                "data folder '" + folder
+                                        + "' was deleted or moved while this controller was running, so it accepts"
+                                        + " no changes: stop it, restore the folder or a backup, and restart it"));
                 return;
             }
             // The others may call an election at any time. A lone controller has one only at its start.

@@ -42,7 +42,7 @@ public record RaftSettings(
         if (newLog.isPresent()
                 && members.stream().noneMatch(member -> member.nodeId().equals(nodeId))) {
             throw new IllegalArgumentException(
-                    "members: " + members + " (expected: this node '" + nodeId + "' among them)");
+                    "members: " + members + " (expected: to include this node, '" + nodeId + "')");
         }
     }
 

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class ReplicatedModel implements Model, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedModel.class);
     /** Ends the message about a change that another controller may still make. */
-    static final String UNKNOWN_RESULT = "This change may or may not have happened";
+    static final String UNKNOWN_RESULT = "This change may or may not have been applied";
 
     private static final String WRITER_ACTOR = "ziti-model-writer";
     private static final String MODEL_ACTOR = "ziti-model";
@@ -145,7 +145,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
         return new BoundedWork(
                 system.dispatchers().lookup(DispatcherSelector.fromConfig("ziti.model-log.examination")),
                 MAX_EXAMINATIONS,
-                "checking of configs and their types");
+                "validation of configs and config types");
     }
 
     /**
@@ -217,10 +217,10 @@ public final class ReplicatedModel implements Model, AutoCloseable {
             folder.inUse();
         } else if (settings.alone()) {
             // It would wait for the others forever, without a port to hear them.
-            throw new RaftLogException("the log in '" + folder.path()
-                    + "' has several controllers, but this one has no address for the others: set 'cluster.pekko' in its"
-                    + " file again; or, if the others are lost, run '" + ProgramName.typed()
-                    + " ops cluster recover' first");
+            throw new RaftLogException("the Raft log in '" + folder.path()
+                    + "' belongs to an HA cluster, but this controller has no cluster address: restore"
+                    + " 'cluster.pekko' in its config file; or, if the other members are lost, run '"
+                    + ProgramName.typed() + " ops cluster recover' first");
         }
         watch.start(system, system.dispatchers().lookup(DISPATCHER));
     }
@@ -237,7 +237,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
             if (folder.logId().isPresent()) {
                 startLog();
             } else {
-                LOG.debug("the log starts when another controller adds this one");
+                LOG.debug("the Raft log will start when another controller adds this one");
             }
         }
 
@@ -248,8 +248,8 @@ public final class ReplicatedModel implements Model, AutoCloseable {
                     && !(own.get().equals(logId)
                             && continues(timelineId)
                             && (recovery == null || recovery.equals(folder.recovery())))) {
-                throw new RaftLogException("it has another log already: stop it, empty its data folder '"
-                        + folder.path() + "', and start it again");
+                throw new RaftLogException("it already has a different Raft log: stop it, empty its data folder '"
+                        + folder.path() + "', and restart it");
             }
             if (own.isEmpty()) {
                 folder.begin(logId, voter ? LogOrigin.JOINED : LogOrigin.JOINED_WITHOUT_VOTE);
@@ -279,13 +279,12 @@ public final class ReplicatedModel implements Model, AutoCloseable {
             try {
                 folder.removed();
             } catch (RaftLogException e) {
-                LOG.warn("{}: at its next start this controller asks the others again", e.getMessage());
+                LOG.warn("{}: this controller will ask the other members again at its next start", e.getMessage());
             }
             RaftLogException reason =
-                    new RaftLogException("this controller was removed from the controllers of its network, so it ends."
-                            + " To add it again, empty its data folder '" + folder.path()
-                            + "', start it, and run '" + ProgramName.typed()
-                            + " agent cluster add' on the machine of a member");
+                    new RaftLogException("this controller was removed from the cluster and is exiting. To add it again, empty"
+                            + " its data folder '" + folder.path() + "', start it, and run '" + ProgramName.typed()
+                            + " agent cluster add' on a cluster member");
             link.failed(reason);
             removal.complete(reason);
         }
@@ -361,8 +360,8 @@ public final class ReplicatedModel implements Model, AutoCloseable {
         if (link.leaderless().compareTo(NO_LEADER) >= 0) {
             return CompletableFuture.failedFuture(new ModelException(
                     ModelException.Kind.NO_LEADER,
-                    "no controller has led for " + NO_LEADER.toSeconds() + " s, " + ModelException.UNTOUCHED
-                            + ": check that a majority of the controllers runs"));
+                    "no Raft leader for " + NO_LEADER.toSeconds() + " s, " + ModelException.UNTOUCHED
+                            + ": quorum is needed, so check that a majority of the controllers is running"));
         }
         PendingCalls.Waiting waiting;
         try {
@@ -452,7 +451,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
 
     private static ModelException stopping() {
         return new ModelException(
-                ModelException.Kind.NO_LEADER, "this controller is stopping: the change may or may not have happened");
+                ModelException.Kind.NO_LEADER, "this controller is stopping: the change may or may not have been applied");
     }
 
     private void failPending(ModelException reason) {

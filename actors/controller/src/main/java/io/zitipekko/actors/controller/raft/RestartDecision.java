@@ -42,7 +42,7 @@ final class RestartDecision {
      */
     Optional<String> reason(OptionalLong called, boolean space, int before) {
         if (called.isPresent() && called.getAsLong() - failedAt > LEAD_ENDS.toNanos()) {
-            return Optional.of("the other controllers go on without it");
+            return Optional.of("the rest of the cluster is making progress without it");
         }
         if (!lackedSpace || !space) {
             return Optional.empty();
@@ -52,7 +52,7 @@ final class RestartDecision {
             spaceSince = OptionalLong.of(now);
         }
         return now - spaceSince.getAsLong() >= before * BETWEEN_STARTS.toNanos()
-                ? Optional.of("its disk has space again")
+                ? Optional.of("its disk has free space again")
                 : Optional.empty();
     }
 }

@@ -159,7 +159,7 @@ public record SessionServices(
                 new BoundedWork(
                         system.dispatchers().lookup(DispatcherSelector.blocking()),
                         WAITING_FOR_KEYS,
-                        "fetching of keys"),
+                        "JWKS fetching"),
                 clock);
         PasswordLogin passwordLogin = new PasswordLogin(model, passwords, attempts, clock);
         LoginReports loginReports = new LoginReports(model, events, clock);

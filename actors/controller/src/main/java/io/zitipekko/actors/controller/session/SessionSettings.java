@@ -43,7 +43,7 @@ public record SessionSettings(
 
     public SessionSettings {
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("API session timeout: " + timeout + " (expected: more than nothing)");
+            throw new IllegalArgumentException("API session timeout: " + timeout + " (expected: greater than 0)");
         }
     }
 

@@ -65,7 +65,7 @@ public final class BoundedWork {
         private static final long serialVersionUID = 1L;
 
         public Overloaded(String what) {
-            super("too much " + what + " is under way: try again later", null, false, false);
+            super("too much " + what + " in progress: try again later", null, false, false);
         }
     }
 }

@@ -580,7 +580,7 @@ class CircuitsTest {
                 .untilAsserted(() -> assertThat(egress.all(ControlContentType.ROUTE, Route.parser()))
                         .hasSize(2500));
 
-        assertThat(dial("plain").bodyText()).contains("circuits of 'plain' are being opened there");
+        assertThat(dial("plain").bodyText()).contains("circuits of 'plain' are already pending there");
         assertThat(dial("other").contentType()).isEqualTo(ControlContentType.CIRCUIT_SUCCESS);
     }
 

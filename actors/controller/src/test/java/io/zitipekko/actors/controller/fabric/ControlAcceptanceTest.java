@@ -157,7 +157,7 @@ class ControlAcceptanceTest {
         FakeChannel first = router.channel();
 
         assertThat(router.hello()).isInstanceOfSatisfying(HelloAnswer.Drop.class, drop -> assertThat(drop.reason())
-                .contains("already connected from", "two routers run with the same identity"));
+                .contains("already connected from", "two routers share one identity"));
 
         network.clock.advance(Duration.ofMinutes(2));
         Hello hello = new Hello("r1", router.helloHeaders().build());
@@ -209,7 +209,7 @@ class ControlAcceptanceTest {
                 old.helloHeaders()
                         .string(ChannelHeaders.HELLO_VERSION, "v1.2.2|x|y|linux|amd64")
                         .build());
-        awaitLine(() -> old.open(hello), line -> line.contains(old.id) && line.contains("Update it to 1.6"));
+        awaitLine(() -> old.open(hello), line -> line.contains(old.id) && line.contains("Upgrade it to 1.6"));
     }
 
     /** Waits until the controller has logged exactly one such line. */

@@ -147,7 +147,7 @@ class TerminatorsTest {
     @Test
     void removesATerminatorCreatedDuringTheLossOfTheRight() {
         network.confirmation = allowed -> new DialDecision.Denied(
-                DialDecision.Refusal.INVALID_SESSION, "no policy carries the service session any more");
+                DialDecision.Refusal.INVALID_SESSION, "no policy allows the service session anymore");
         List<AccessRefused> audit = new CopyOnWriteArrayList<>();
         network.events.subscribe(AccessRefused.class, audit::add);
 
@@ -403,7 +403,7 @@ class TerminatorsTest {
                 Samples.put(Samples.serviceEdgeRouterPolicy("r1", Semantic.ANY_OF, List.of("#all"), List.of("@r1"))));
         assertThat(dial().bodyText())
                 .as("the dialer learns nothing of the host")
-                .endsWith("service 'web' has no terminators that may serve");
+                .endsWith("service 'web' has no terminators allowed by policy");
         assertThat(refusal("r3"))
                 .startsWith("router 'r3' may not be used for service 'web'")
                 .endsWith("no service-edge-router policy allows the router to carry the service");

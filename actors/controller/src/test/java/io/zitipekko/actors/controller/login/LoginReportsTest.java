@@ -47,7 +47,7 @@ class LoginReportsTest {
         }
 
         assertThat(lines)
-                .containsExactly("log-in of '" + Samples.identity("ann").name() + "' from " + CLIENT
+                .containsExactly("login of '" + Samples.identity("ann").name() + "' from " + CLIENT
                         + " refused: wrong password");
         assertThat(told).hasSize(100).noneMatch(AuthenticationEvent::success);
     }

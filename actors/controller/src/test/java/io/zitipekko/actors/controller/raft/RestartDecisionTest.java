@@ -25,7 +25,7 @@ class RestartDecisionTest {
                 .isEmpty();
 
         assertThat(start.reason(OptionalLong.of(now.get()), false, 2))
-                .contains("the other controllers go on without it");
+                .contains("the rest of the cluster is making progress without it");
     }
 
     @Test
@@ -36,7 +36,7 @@ class RestartDecisionTest {
         pass(29);
         assertThat(start.reason(OptionalLong.empty(), true, 1)).isEmpty();
         pass(1);
-        assertThat(start.reason(OptionalLong.empty(), true, 1)).contains("its disk has space again");
+        assertThat(start.reason(OptionalLong.empty(), true, 1)).contains("its disk has free space again");
     }
 
     @Test

@@ -66,8 +66,8 @@ final class PatternSize {
 
     private static void requireSmall(long size) {
         if (size > MAX_SIZE) {
-            throw new IllegalArgumentException("a pattern of more than " + MAX_SIZE
-                    + " parts with its repetitions written out: use smaller counts, or '*' and '+'");
+            throw new IllegalArgumentException("pattern expands to more than " + MAX_SIZE
+                    + " elements: use smaller repetition counts, or '*' and '+'");
         }
     }
 
@@ -131,7 +131,7 @@ final class PatternSize {
             }
         }
         if (groups.size() == MAX_NESTING) {
-            throw new IllegalArgumentException("a pattern with more than " + MAX_NESTING + " groups in one another");
+            throw new IllegalArgumentException("pattern has groups nested more than " + MAX_NESTING + " deep");
         }
         groups.push(group);
         group = new Group();

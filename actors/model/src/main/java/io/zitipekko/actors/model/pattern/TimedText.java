@@ -23,7 +23,7 @@ public final class TimedText implements CharSequence {
     @Override
     public char charAt(int index) {
         if (++reads % READS_BETWEEN_LOOKS == 0 && System.nanoTime() - end >= 0) {
-            throw new TooSlowException("a pattern took more than " + time.toMillis() + " ms for one text of "
+            throw new TooSlowException("pattern took more than " + time.toMillis() + " ms to match a string of "
                     + text.length() + " characters");
         }
         return text.charAt(index);

@@ -18,11 +18,11 @@ public record StoredAccess(ApiSessionId apiSessionId, SessionId session) impleme
     @Override
     public Optional<String> lost(ModelView view) {
         if (!ApiSessionValidity.carries(view, apiSessionId)) {
-            return Optional.of("API session is over");
+            return Optional.of("API session is no longer valid");
         }
         return Orphans.standing(view, Sessions.TYPE, session).isPresent()
                 ? Optional.empty()
-                : Optional.of("session is gone");
+                : Optional.of("session was deleted");
     }
 
     @Override

@@ -150,14 +150,13 @@ public final class ApiSessions {
                         entities.count(ApiSessions.TYPE, BY_IDENTITY, identity))) {
             throw new ModelException(
                     Kind.OVERLOADED,
-                    "the sessions of all identities need a third of the heap, and identity '" + identity
-                            + "' has more than " + MOST_WHEN_CROWDED
-                            + ": end some of them, or give the controllers a larger heap",
+                    "API sessions use a third of the heap, and identity '" + identity + "' has more than "
+                            + MOST_WHEN_CROWDED + ": delete some of them, or give the controllers a larger heap",
                     "identityId",
                     identity);
         }
         if (session.token() == null || session.token().isBlank()) {
-            throw FieldRules.invalid("token", "", "expected a text that is not blank");
+            throw FieldRules.invalid("token", "", "expected a non-blank string");
         }
         if (before != null && !before.identityId().equals(session.identityId())) {
             throw FieldRules.invalid(
@@ -175,18 +174,18 @@ public final class ApiSessions {
         }
         if (session.signerLogin() != null && session.caId() != null) {
             throw FieldRules.invalid(
-                    "signerLogin", session.signerLogin(), "a session has either a signer or a certificate authority");
+                    "signerLogin", session.signerLogin(), "a session has either a signer or a CA");
         }
         if (session.claimed() != null && session.caId() == null) {
             throw FieldRules.invalid(
                     "claimed",
                     session.claimed(),
-                    "only a session under a certificate authority can have an external id");
+                    "only a session authenticated by a third-party CA can have an external id");
         }
         if (!byPolicy(entities, session)) {
             throw new ModelException(
                     Kind.REFERENCE_NOT_FOUND,
-                    "the authentication policy of identity '" + session.identityId() + "' does not admit this log-in",
+                    "the authentication policy of identity '" + session.identityId() + "' does not allow this login",
                     "authenticatorId",
                     String.valueOf(session.authenticatorId()));
         }
@@ -194,7 +193,7 @@ public final class ApiSessions {
         if (session.caId() != null && !byAuthority(entities, session)) {
             throw new ModelException(
                     Kind.REFERENCE_NOT_FOUND,
-                    "certificate authority '" + session.caId() + "' does not exist or does not admit identity '"
+                    "CA '" + session.caId() + "' does not exist or cannot authenticate identity '"
                             + session.identityId() + "'",
                     "caId",
                     session.caId().value());
@@ -202,8 +201,8 @@ public final class ApiSessions {
         if (session.signerLogin() != null && !admitted(entities, session)) {
             throw new ModelException(
                     Kind.REFERENCE_NOT_FOUND,
-                    "external JWT signer '" + session.signerLogin().signer() + "' does not exist or does not admit"
-                            + " identity '" + session.identityId() + "'",
+                    "external JWT signer '" + session.signerLogin().signer()
+                            + "' does not exist or cannot authenticate identity '" + session.identityId() + "'",
                     "signerLogin",
                     session.signerLogin().signer().value());
         }

@@ -94,8 +94,7 @@ public final class Cas {
                         .isEmpty()) {
             throw new ModelException(
                     Kind.CONFLICT,
-                    "certificate authority '" + ca.id()
-                            + "' cannot admit log-ins yet: the sessions under it are still being ended",
+                    "cannot re-enable CA '" + ca.id() + "' yet: its sessions are still being revoked; retry shortly",
                     "isAuthEnabled",
                     true);
         }
@@ -109,8 +108,8 @@ public final class Cas {
                         .anyMatch(claimed -> claimed != null && claimed.claim().equals(ca.externalIdClaim()))) {
             throw new ModelException(
                     Kind.CONFLICT,
-                    "certificate authority '" + ca.id()
-                            + "' cannot get its former claim back yet: the sessions under it are still being ended",
+                    "cannot restore the previous externalIdClaim of CA '" + ca.id()
+                            + "' yet: its sessions are still being revoked; retry shortly",
                     "externalIdClaim",
                     ca.externalIdClaim());
         }
@@ -159,7 +158,7 @@ public final class Cas {
 
     private static void shortEnough(String field, @Nullable String text) {
         if (text == null || text.length() > MAX_TEXT) {
-            throw FieldRules.invalid(field, text, "expected a text of at most " + MAX_TEXT + " characters");
+            throw FieldRules.invalid(field, text, "expected a string of at most " + MAX_TEXT + " characters");
         }
     }
 
@@ -172,7 +171,7 @@ public final class Cas {
             throw FieldRules.invalid("verificationToken", ca.verificationToken(), "cannot be changed");
         }
         if (before.verified() && !ca.verified()) {
-            throw FieldRules.invalid("isVerified", false, "a verified authority cannot become unverified");
+            throw FieldRules.invalid("isVerified", false, "a verified CA cannot become unverified");
         }
     }
 }

@@ -117,7 +117,7 @@ final class ConfigSchemas {
         public ExecutionConfig getExecutionConfig() {
             if (++steps % STEPS_BETWEEN_LOOKS == 0 && System.nanoTime() - end >= 0) {
                 throw new TooSlowException(
-                        "judging it by its type's schema takes more than " + TIME.toSeconds() + " s");
+                        "validating it against its type's schema takes more than " + TIME.toSeconds() + " s");
             }
             return super.getExecutionConfig();
         }

@@ -69,7 +69,7 @@ public final class Configs {
                 throw FieldRules.invalid(
                         "configs",
                         id,
-                        "only one config of type '" + type.name() + "' is allowed, '" + other + "' is another");
+                        "only one config of type '" + type.name() + "' is allowed, and '" + other + "' is already one");
             }
         }
     }

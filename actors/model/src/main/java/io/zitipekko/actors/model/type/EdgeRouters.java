@@ -84,7 +84,7 @@ public final class EdgeRouters {
                 throw FieldRules.invalid(
                         "id",
                         router.id(),
-                        "a router cannot get or lose its edge: delete it, and create it under "
+                        "a router cannot change between edge and transit: delete it, and create it under "
                                 + (router.transit() ? "/transit-routers" : "/edge-routers"));
             }
             if (router.transit()
@@ -92,7 +92,7 @@ public final class EdgeRouters {
                 throw FieldRules.invalid(
                         router.tunnelerEnabled() ? "isTunnelerEnabled" : "roleAttributes",
                         router.tunnelerEnabled() ? true : router.roleAttributes(),
-                        "router '" + router.name() + "' has no edge");
+                        "router '" + router.name() + "' is not an edge router");
             }
         }
 
@@ -103,8 +103,8 @@ public final class EdgeRouters {
                 throw FieldRules.invalid(
                         "fleet",
                         fleet.name(),
-                        "it has all its " + fleet.limit()
-                                + " routers: raise its limit, or delete routers that no longer exist");
+                        "it has reached its limit of " + fleet.limit()
+                                + " routers: raise the limit, or delete routers that no longer exist");
             }
         }
 

@@ -60,7 +60,7 @@ public final class Enrollments {
                             + (forIdentity ? "identity" : "router"));
         }
         if (enrollment.method().equals("ottca") != (enrollment.caId() != null)) {
-            throw FieldRules.invalid("caId", enrollment.caId(), "belongs to method 'ottca' and only to it");
+            throw FieldRules.invalid("caId", enrollment.caId(), "required for method 'ottca', and only allowed there");
         }
         if (enrollment.method().equals("updb")) {
             FieldRules.notBlank("username", enrollment.username());
@@ -77,7 +77,7 @@ public final class Enrollments {
                     && !leftOver(other, entities)) {
                 throw new ModelException(
                         Kind.NOT_UNIQUE,
-                        "an enrollment of method '" + enrollment.method() + "' exists already: '" + other.id() + "'",
+                        "an enrollment with method '" + enrollment.method() + "' already exists: '" + other.id() + "'",
                         "method",
                         enrollment.method());
             }

@@ -72,7 +72,7 @@ public final class EntityTypes {
         Map<String, EntityType<?>> byName = new LinkedHashMap<>();
         for (EntityType<?> type : ALL) {
             if (byName.put(type.name(), type) != null) {
-                throw new IllegalStateException("two kinds of entity are named '" + type.name() + "'");
+                throw new IllegalStateException("two entity types are named '" + type.name() + "'");
             }
         }
         return Map.copyOf(byName);

@@ -101,7 +101,7 @@ public final class ExternalJwtSigners {
                     "expected either a certificate or a jwksEndpoint");
         }
         if (signer.certPem() != null && fingerprint(signer.certPem()).isEmpty()) {
-            throw FieldRules.invalid("certPem", "", "expected a certificate as PEM");
+            throw FieldRules.invalid("certPem", "", "expected a PEM certificate");
         }
         if (before != null) {
             checkEndedBeforeAdmitted(signer, before, entities);
@@ -127,8 +127,8 @@ public final class ExternalJwtSigners {
                                 && session.signerLogin().rules().equals(rules))) {
             throw new ModelException(
                     Kind.CONFLICT,
-                    "external JWT signer '" + signer.id()
-                            + "' cannot admit log-ins by its former rules yet: the sessions under them are still being ended",
+                    "cannot restore the previous login settings of external JWT signer '" + signer.id()
+                            + "' yet: its sessions are still being revoked; retry shortly",
                     "enabled",
                     true);
         }

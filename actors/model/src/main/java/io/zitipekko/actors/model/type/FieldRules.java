@@ -44,7 +44,7 @@ final class FieldRules {
 
     static void notBlank(String field, @Nullable String value) {
         if (value == null || value.isBlank()) {
-            throw invalid(field, value, "expected a text that is not blank");
+            throw invalid(field, value, "expected a non-blank string");
         }
     }
 
@@ -53,7 +53,7 @@ final class FieldRules {
         for (String attribute : attributes) {
             if (attribute.isBlank() || attribute.startsWith("#") || attribute.startsWith("@")) {
                 throw invalid(
-                        field, attribute, "expected a word that is not blank and begins with neither '#' nor '@'");
+                        field, attribute, "expected a non-blank string that does not start with '#' or '@'");
             }
         }
     }

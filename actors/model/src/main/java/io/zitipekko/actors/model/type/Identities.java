@@ -201,7 +201,7 @@ public final class Identities {
         public void checkCreation(Identity identity, Entities entities) {
             if (identity.type().equals(TYPE_ROUTER)) {
                 throw FieldRules.invalid(
-                        "type", identity.type(), "identities of routers are made by enabling the router's tunneler");
+                        "type", identity.type(), "router identities are created by enabling the router's tunneler");
             }
         }
 
@@ -215,10 +215,10 @@ public final class Identities {
                 throw FieldRules.invalid("type", after.type(), "cannot be changed, it is '" + identity.type() + "'");
             }
             if (identity.type().equals(TYPE_ROUTER) && !identity.name().equals(after.name())) {
-                throw FieldRules.invalid("name", after.name(), "the identity of a router is renamed with its router");
+                throw FieldRules.invalid("name", after.name(), "a router's identity is renamed by renaming the router");
             }
             if (identity.defaultAdmin() && !(after.admin() && after.defaultAdmin())) {
-                throw FieldRules.invalid("isAdmin", after.admin(), "the default administrator stays administrator");
+                throw FieldRules.invalid("isAdmin", after.admin(), "the default administrator must remain an administrator");
             }
             checkEndedBeforeEnabled(identity, after, entities);
             checkEndedBeforeNamed(identity, after, entities);
@@ -236,8 +236,8 @@ public final class Identities {
                             .anyMatch(session -> !session.meta().createdAt().isAfter(disabledAt))) {
                 throw new ModelException(
                         Kind.CONFLICT,
-                        "identity '" + identity.id()
-                                + "' cannot be enabled yet: the sessions that it had are still being ended",
+                        "cannot re-enable identity '" + identity.id()
+                                + "' yet: its sessions are still being revoked; retry shortly",
                         "disabledAt",
                         disabledAt);
             }
@@ -254,9 +254,8 @@ public final class Identities {
                     && sessions(identity, entities).anyMatch(session -> openedBy(session, externalId))) {
                 throw new ModelException(
                         Kind.CONFLICT,
-                        "identity '" + identity.id()
-                                + "' cannot have this external id again yet: the sessions that were"
-                                + " opened by it are still being ended",
+                        "cannot restore this external id of identity '" + identity.id()
+                                + "' yet: the sessions that used it are still being revoked; retry shortly",
                         "externalId",
                         externalId);
             }
@@ -289,7 +288,7 @@ public final class Identities {
             if (identity.type().equals(TYPE_ROUTER) && hasRouter) {
                 throw new ModelException(
                         Kind.PROTECTED,
-                        "the identity of a router goes with its router, or by disabling the router's tunneler",
+                        "a router's identity is deleted by deleting the router or disabling its tunneler",
                         "id",
                         identity.id().value());
             }

@@ -39,7 +39,7 @@ final class PolicyRules {
                 throw FieldRules.invalid(field, role, "expected an id of 1 to " + EntityId.MAX_LENGTH + " characters");
             }
             if (expression instanceof RoleExpression.All && roles.size() > 1) {
-                throw FieldRules.invalid(field, role, "must be the only entry of its list");
+                throw FieldRules.invalid(field, role, "must be the only entry in its list");
             }
         }
     }
@@ -50,7 +50,7 @@ final class PolicyRules {
             if (entities.get(EdgeRouters.TYPE, new RouterId(id))
                     .filter(EdgeRouter::transit)
                     .isPresent()) {
-                throw FieldRules.invalid("edgeRouterRoles", "@" + id, "this router has no edge: name an edge router");
+                throw FieldRules.invalid("edgeRouterRoles", "@" + id, "this is not an edge router: specify an edge router");
             }
         }
     }
@@ -61,7 +61,7 @@ final class PolicyRules {
             if (entities.get(Services.TYPE, new ServiceId(id))
                     .filter(Service::fabricOnly)
                     .isPresent()) {
-                throw FieldRules.invalid("serviceRoles", "@" + id, "this service is fabric-only: name another one");
+                throw FieldRules.invalid("serviceRoles", "@" + id, "this service is fabric-only: specify another one");
             }
         }
     }

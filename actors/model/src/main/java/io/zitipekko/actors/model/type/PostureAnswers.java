@@ -39,7 +39,7 @@ public final class PostureAnswers {
     private static void check(PostureData data, @Nullable PostureData before, Entities entities) {
         int size = Math.max(data.device().size(), data.sourcesSize());
         if (size > MAX_SIZE) {
-            throw FieldRules.invalid("posture", size + " bytes", "expected at most " + MAX_SIZE + " of one device");
+            throw FieldRules.invalid("posture", size + " bytes", "expected at most " + MAX_SIZE + " per device");
         }
         if (before == null
                 && entities.count(
@@ -49,8 +49,8 @@ public final class PostureAnswers {
                         >= MAX_DEVICES) {
             throw new ModelException(
                     Kind.OVERLOADED,
-                    "identity '" + data.identityId() + "' has posture data of " + MAX_DEVICES
-                            + " API sessions already: end some of them, or wait until they expire",
+                    "identity '" + data.identityId() + "' already has posture data for " + MAX_DEVICES
+                            + " API sessions: delete some of them, or wait until they expire",
                     "identityId",
                     data.identityId().value());
         }

@@ -44,7 +44,7 @@ public final class PostureChecks {
         FieldRules.name(check.name());
         FieldRules.attributes("roleAttributes", check.roleAttributes());
         if (check.subtype() == null) {
-            throw FieldRules.invalid("typeId", null, "expected a kind of posture check");
+            throw FieldRules.invalid("typeId", null, "expected a posture check type");
         }
         if (before != null && !before.subtype().typeId().equals(check.subtype().typeId())) {
             throw FieldRules.invalid(
@@ -67,7 +67,7 @@ public final class PostureChecks {
             texts("domains", domains.domains());
         } else if (subtype instanceof MacAddresses addresses) {
             size("macAddresses", addresses.macAddresses());
-            matching("macAddresses", addresses.macAddresses(), MAC, "expected a hardware address of 6 to 20 bytes");
+            matching("macAddresses", addresses.macAddresses(), MAC, "expected a MAC address of 6 to 20 bytes");
         } else if (subtype instanceof SingleProcess single) {
             checkProgram("process", single.process());
             if (single.process().signerFingerprints().size() > 1) {

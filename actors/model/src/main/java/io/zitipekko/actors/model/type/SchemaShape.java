@@ -71,7 +71,7 @@ final class SchemaShape {
             throw new IllegalArgumentException("more than " + MAX_VALUES + " values");
         }
         if (nesting > MAX_NESTING) {
-            throw new IllegalArgumentException("nested more than " + MAX_NESTING + " times");
+            throw new IllegalArgumentException("nested more than " + MAX_NESTING + " levels deep");
         }
         innerIds |= node.path("$id").isTextual() || node.path("id").isTextual();
         for (JsonNode part : node) {
@@ -108,7 +108,7 @@ final class SchemaShape {
         }
         if (!underWay.add(schema)) {
             throw new IllegalArgumentException(
-                    "a schema refers to itself for the same value, so its check would never end");
+                    "a schema refers to itself for the same value, so validation would never terminate");
         }
         int sum = 1;
         for (JsonNode part : sameValue(schema)) {
@@ -160,7 +160,8 @@ final class SchemaShape {
         if (target.isMissingNode() && !innerIds) {
             throw new IllegalArgumentException(
                     "the reference '" + reference
-                            + "' has no target in this schema: put the target into 'definitions'; other documents are not read");
+                            + "' has no target in this schema: put the target in 'definitions'; external documents"
+                            + " are not read");
         }
         return target;
     }

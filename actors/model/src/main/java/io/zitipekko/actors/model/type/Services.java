@@ -60,7 +60,7 @@ public final class Services {
             throw FieldRules.invalid(
                     "id",
                     service.id(),
-                    "a service cannot become fabric-only, or stop being so: delete it, and create it anew");
+                    "a service cannot change to or from fabric-only: delete it, and create it again");
         }
         if (service.fabricOnly()
                 && !(service.roleAttributes().isEmpty() && service.configs().isEmpty())) {

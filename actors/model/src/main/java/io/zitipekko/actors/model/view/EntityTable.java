@@ -169,7 +169,7 @@ final class EntityTable<E extends Entity> {
     private TextTree<String> ids(Key<?> key, String value) {
         int at = type.keys().indexOf(key);
         if (at < 0) {
-            throw new IllegalArgumentException("'" + key.name() + "' is not a key of " + type + " that admits several");
+            throw new IllegalArgumentException("'" + key.name() + "' is not a non-unique key of " + type);
         }
         return multiple.get(at).getOrElse(value, TextTree.empty());
     }

@@ -63,7 +63,7 @@ public final class EntityTables implements Entities {
     private static int position(EntityType<?> type) {
         Integer position = POSITIONS.get(type);
         if (position == null) {
-            throw new IllegalArgumentException("kind of entity '" + type + "' is not registered");
+            throw new IllegalArgumentException("entity type '" + type + "' is not registered");
         }
         return position;
     }

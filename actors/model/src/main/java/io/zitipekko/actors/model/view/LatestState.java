@@ -60,7 +60,7 @@ public final class LatestState {
             listener.accept(commit);
         } catch (RuntimeException e) {
             LOG.error(
-                    "a listener of model changes failed at index {}: it missed that change",
+                    "a model listener failed at index {} and missed that change",
                     commit.after().index(),
                     e);
         }

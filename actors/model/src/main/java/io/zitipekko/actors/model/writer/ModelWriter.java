@@ -63,7 +63,7 @@ public final class ModelWriter {
     public static Decision decide(EntityTables entities, ExaminedProposal examined) {
         if (!examined.holds(entities)) {
             throw new ModelException(
-                    Kind.CONFLICT, "another change has modified an entity on which this one depends: try again");
+                    Kind.CONFLICT, "a concurrent change modified an entity that this change depends on: try again");
         }
         Proposal proposal = examined.proposal();
         if (proposal.changes().isEmpty()) {
@@ -94,7 +94,7 @@ public final class ModelWriter {
             if (current.isPresent()) {
                 throw new ModelException(
                         Kind.NOT_UNIQUE,
-                        "an entity of " + type + " with id '" + entity.id() + "' exists already",
+                        "an entity of " + type + " with id '" + entity.id() + "' already exists",
                         "id",
                         entity.id().value());
             }
@@ -109,8 +109,7 @@ public final class ModelWriter {
             if (!before.equals(expected)) {
                 throw new ModelException(
                         Kind.CONFLICT,
-                        "'" + entity.id() + "' of " + type
-                                + " was changed by someone else meanwhile: read it again and retry",
+                        "'" + entity.id() + "' of " + type + " was modified concurrently: read it again and retry",
                         "id",
                         entity.id().value());
             }
@@ -147,8 +146,8 @@ public final class ModelWriter {
                 if (entities.count(type, byOwner, owner) >= crowd.most()) {
                     throw new ModelException(
                             Kind.OVERLOADED,
-                            byOwner.name() + " '" + owner + "' has " + crowd.most() + " " + type
-                                    + " already: end some of them, or wait until they expire",
+                            byOwner.name() + " '" + owner + "' already has " + crowd.most() + " " + type
+                                    + ": delete some of them, or wait until they expire",
                             byOwner.name(),
                             owner);
                 }
@@ -162,7 +161,7 @@ public final class ModelWriter {
             throw new ModelException(
                     Kind.NOT_UNIQUE,
                     "an entity of " + type + " with id '" + id
-                            + "' was deleted and what belonged to it is still being removed: try again in a moment",
+                            + "' was deleted, and its dependents are still being removed: retry shortly",
                     "id",
                     id.value());
         }
@@ -306,7 +305,7 @@ public final class ModelWriter {
     private static String duplicate(EntityType<?> type, Key<?> key, String value) {
         return type == Identities.TYPE && key.name().equals("name")
                 ? "duplicate value '" + value + "' in unique index on " + type + " store"
-                : key.name() + " must be unique: '" + value + "' exists already in " + type;
+                : key.name() + " must be unique: '" + value + "' already exists in " + type;
     }
 
     /** Hides tokens, because they are secrets. Names are not. */

@@ -22,9 +22,10 @@ final class NewTypes {
                 .ifPresent(old -> {
                     throw new ModelException(
                             ModelException.Kind.INVALID,
-                            "controller '" + old.id() + "' has version " + old.version() + ", which does not know "
-                                    + type + ": upgrade it first (expected: capability level "
-                                    + type.since().number() + " or higher)");
+                            "controller '" + old.id() + "' runs version " + old.version()
+                                    + ", which does not support " + type
+                                    + ": upgrade it first (expected: capability level " + type.since().number()
+                                    + " or higher)");
                 });
     }
 }

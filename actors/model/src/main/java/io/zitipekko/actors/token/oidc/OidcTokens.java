@@ -108,18 +108,19 @@ public final class OidcTokens {
         JWTClaimsSet claims = tokens.verify(token);
         if (time(claims.getIssueTime()).plus(oldest).isBefore(clock.instant())) {
             throw new InvalidTokenException(
-                    Reason.EXPIRED, "a token that is older than this controller's tokens can be (" + oldest + ")");
+                    Reason.EXPIRED, "token is older than this controller's maximum token lifetime (" + oldest + ")");
         }
         try {
             if (!type.wireName().equals(claims.getStringClaim("z_t"))) {
                 throw invalid(
-                        "a token of type '" + claims.getStringClaim("z_t") + "' (expected: " + type.wireName() + ")");
+                        "token type is '" + claims.getStringClaim("z_t") + "' (expected: " + type.wireName() + ")");
             }
             String client = claims.getAudience().stream()
                     .filter(CLIENTS::contains)
                     .findFirst()
                     .orElseThrow(() ->
-                            invalid("a token for " + claims.getAudience() + " (expected: one of " + CLIENTS + ")"));
+                            invalid("token audience is " + claims.getAudience() + " (expected: one of " + CLIENTS
+                                    + ")"));
             Long end = claims.getLongClaim("z_lce");
             String loginFingerprint = claims.getStringClaim("z_acf");
             return OidcClaimsBuilder.builder()
@@ -153,13 +154,13 @@ public final class OidcTokens {
                     .loginCertificateEnd(end == null ? null : Instant.ofEpochSecond(end))
                     .build();
         } catch (ParseException | IllegalArgumentException e) {
-            throw invalid("a token with unusable claims");
+            throw invalid("token has invalid claims");
         }
     }
 
     private static String required(String claim, @Nullable String value) throws InvalidTokenException {
         if (value == null || value.isBlank()) {
-            throw invalid("a token without " + claim);
+            throw invalid("token has no " + claim);
         }
         return value;
     }

@@ -92,10 +92,10 @@ class LinearPatternTest {
                 "(a{1000})\\Q\\E{1000}",
                 "([)]a{1000}){1000}",
                 "a{1000}".repeat(500))) {
-            assertThatThrownBy(() -> LinearPattern.compile(huge)).as(huge).hasMessageContaining("10000 parts");
+            assertThatThrownBy(() -> LinearPattern.compile(huge)).as(huge).hasMessageContaining("10000 elements");
         }
         assertThatThrownBy(() -> LinearPattern.compile("(".repeat(1000) + ")".repeat(1000)))
-                .hasMessageContaining("200 groups");
+                .hasMessageContaining("nested more than 200 deep");
         assertThatThrownBy(() -> LinearPattern.compile("a".repeat(5000))).hasMessageContaining("up to 4096");
         assertThat(LinearPattern.compile("(?:".repeat(200) + "a" + ")".repeat(200))
                         .matches("a"))

@@ -56,7 +56,7 @@ class ConfigSchemasTest {
         refused(
                 () -> ConfigSchemas.checkNew(schema("\"not\":" + "{\"not\":".repeat(60) + "{}" + "}".repeat(60))),
                 "schema",
-                "nested more than 50 times");
+                "nested more than 50 levels deep");
         refused(
                 () -> ConfigSchemas.checkNew(
                         schema("\"definitions\":{\"a\":{\"not\":{\"$ref\":\"#/definitions/a\"}}}")),
@@ -65,7 +65,7 @@ class ConfigSchemasTest {
         refused(
                 () -> ConfigSchemas.checkNew(schema("\"not\":{\"$ref\":\"https://localhost:1/x.json\"}")),
                 "schema",
-                "other documents are not read");
+                "external documents are not read");
         refused(
                 () -> ConfigSchemas.checkNew(schema("\"properties\":{\"a\":{\"pattern\":\"^(?!admin)\"}}")),
                 "schema",
@@ -73,7 +73,7 @@ class ConfigSchemasTest {
         refused(
                 () -> ConfigSchemas.checkNew(schema("\"patternProperties\":{\"(a{1000}){1000}\":{}}")),
                 "schema",
-                "10000 parts");
+                "10000 elements");
     }
 
     @Test

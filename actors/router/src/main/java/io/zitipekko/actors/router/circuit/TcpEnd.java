@@ -310,7 +310,7 @@ public final class TcpEnd implements LocalSide {
                     completeStage();
                 } else {
                     failStage(new StreamTcpException(
-                            "the circuit has broken: " + last.how().text()));
+                            "the circuit failed: " + last.how().text()));
                 }
             }
         }

@@ -129,7 +129,8 @@ public final class ApiSessionSync {
             }
         } catch (IOException e) {
             LOG.warn(
-                    "the state of an API session list is not JSON, so this message counts as the whole list: {}",
+                    "the state of an API session list is not JSON, so this message is treated as the"
+                            + " complete list: {}",
                     e.getMessage());
         }
         return Optional.empty();
@@ -148,7 +149,7 @@ public final class ApiSessionSync {
                         fingerprints,
                         from));
             } catch (IllegalArgumentException e) {
-                LOG.warn("controller {} announces an API session that cannot be used: {}", from, e.getMessage());
+                LOG.warn("controller {} sent an invalid API session: {}", from, e.getMessage());
             }
         }
         return out;

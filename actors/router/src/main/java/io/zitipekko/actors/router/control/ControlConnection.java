@@ -198,7 +198,8 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
             getContext()
                     .getLog()
                     .info(
-                            "{} is another address of controller {}, which is connected: it is spare",
+                            "{} is another address of controller {}, which is already connected: keeping"
+                                    + " it as a fallback",
                             address,
                             m.connected().get());
             // Looks whether the controller is still connected.
@@ -207,7 +208,7 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
         }
         failures++;
         if (repeated.isNews(failures, m.why())) {
-            getContext().getLog().warn("cannot connect to controller {} (try {}): {}", address, failures, m.why());
+            getContext().getLog().warn("cannot connect to controller {} (attempt {}): {}", address, failures, m.why());
         }
         timers.startSingleTimer(new Dial(), delay.afterFailure(System.nanoTime()));
         return this;
@@ -215,7 +216,7 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
 
     private Behavior<Command> onLost(Lost m) {
         channel = null;
-        getContext().getLog().warn("control channel to {} is lost: {}", address, m.why());
+        getContext().getLog().warn("lost control channel to {}: {}", address, m.why());
         timers.startSingleTimer(new Dial(), delay.afterLoss(System.nanoTime()));
         return this;
     }
@@ -233,7 +234,7 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
         private final transient ControllerId controller;
 
         ConnectedAlready(ControllerId controller, TransportAddress address) {
-            super("controller " + controller + " is connected already, over another address than " + address);
+            super("controller " + controller + " is already connected at an address other than " + address);
             this.controller = controller;
         }
     }
@@ -252,10 +253,10 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
             this.controller = new ControllerId(result.headers()
                     .string(ChannelHeaders.ID)
                     .orElseThrow(() -> new IllegalStateException(
-                            "the controller at " + address + " does not say its id (header 8)")));
+                            "the controller at " + address + " did not send its id (header 8)")));
             if (result.headers().string(ChannelHeaders.HELLO_VERSION).isEmpty()) {
                 throw new IllegalStateException(
-                        "the controller at " + address + " does not say its version (header 4)");
+                        "the controller at " + address + " did not send its version (header 4)");
             }
             BigInteger capabilities = Capabilities.announcedBy(result.headers());
             if (!capabilities.testBit(Capabilities.CONTROLLER_JWT_LEGACY_SESSIONS)) {

@@ -40,7 +40,7 @@ public final class ControlMessages {
     /** @throws IllegalStateException when the type has a handler already */
     public ControlMessages on(int contentType, Handler handler) {
         if (handlers.putIfAbsent(contentType, handler) != null) {
-            throw new IllegalStateException("content type " + contentType + " has a handler already");
+            throw new IllegalStateException("content type " + contentType + " already has a handler");
         }
         return this;
     }
@@ -52,7 +52,7 @@ public final class ControlMessages {
                 body = parser.parseFrom(message.bodyBytes());
             } catch (InvalidProtocolBufferException e) {
                 LOG.warn(
-                        "controller {} sent a message of type {} that cannot be decoded and is ignored: {}",
+                        "controller {} sent an undecodable message of type {}; ignoring it: {}",
                         from.controller(),
                         contentType,
                         e.getMessage());

@@ -152,7 +152,7 @@ public final class ControllerConnections implements ControllerClient {
     /** The reason against a controller of this id; empty if it may be used. */
     public Optional<String> refusal(String id) {
         return removed.contains(id)
-                ? Optional.of("controller '" + id + "' was removed from the controllers of its network")
+                ? Optional.of("controller '" + id + "' was removed from the cluster")
                 : Optional.empty();
     }
 

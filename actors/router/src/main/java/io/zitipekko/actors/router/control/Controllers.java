@@ -196,7 +196,7 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
                     getContext()
                             .getLog()
                             .warn(
-                                    "controller {} announces an address that cannot be used: {}",
+                                    "controller {} advertises an invalid address: {}",
                                     m.from(),
                                     bad.getMessage());
                 }
@@ -249,7 +249,7 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
             ActorRef<ControlConnection.Command> child =
                     address.map(children::remove).orElse(null);
             if (child != null) {
-                getContext().getLog().info("controller {} was removed: this router leaves it", id);
+                getContext().getLog().info("controller {} was removed from the cluster: disconnecting from it", id);
                 getContext().stop(child);
             }
         }

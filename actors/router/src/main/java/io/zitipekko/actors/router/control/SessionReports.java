@@ -74,7 +74,7 @@ public final class SessionReports {
                 ControlMessages.of(
                         ControlContentType.REQUEST_CLIENT_RE_SYNC,
                         RequestClientReSync.newBuilder()
-                                .setReason("a connection of the control channel has closed")
+                                .setReason("an underlay of the control channel closed")
                                 .build()));
     }
 
@@ -83,7 +83,7 @@ public final class SessionReports {
             sessions.onDevicePosture(DevicePosture.from(message));
         } catch (IllegalArgumentException e) {
             LOG.warn(
-                    "controller {} sent the posture of a device that is ignored: {}",
+                    "ignoring device posture from controller {}: {}",
                     from.controller(),
                     e.getMessage());
         }

@@ -68,7 +68,7 @@ public final class StreamedDataModel implements RouterDataModel {
     private volatile DataModelState state = DataModelState.EMPTY;
     private volatile TrustAnchors anchors = TrustAnchors.none();
     private volatile Position position = new Position(0, "");
-    private volatile String missing = "no controller has been asked for it";
+    private volatile String missing = "it has not been requested from any controller yet";
     /** Whether the controllers have removed this router's own record. */
     private volatile boolean selfRemoved;
 
@@ -382,7 +382,7 @@ public final class StreamedDataModel implements RouterDataModel {
             }
         } catch (InvalidIdentityException | GeneralSecurityException e) {
             LOG.warn(
-                    "the data model's public key {} cannot be read, so tokens that name it are refused: {}",
+                    "the data model's public key {} cannot be read, so tokens signed with it are refused: {}",
                     key.getKid(),
                     e.getMessage());
         }

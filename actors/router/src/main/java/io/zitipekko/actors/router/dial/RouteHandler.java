@@ -129,7 +129,7 @@ public final class RouteHandler {
         try {
             if (dialed.isPresent() && !dialing.remove(circuit, dialed.get())) {
                 throw new RouteException(
-                        RouteErrorCode.GENERIC, "a later attempt to open circuit " + circuit + " has begun");
+                        RouteErrorCode.GENERIC, "a later attempt to create circuit " + circuit + " has started");
             }
             forwarder.route(circuit, controller, forwards, route.getTagsMap());
         } catch (RouteException e) {
@@ -154,7 +154,7 @@ public final class RouteHandler {
         }
         Route.Egress egress = route.getEgress();
         if (egress.getAddress().isEmpty()) {
-            return refused(RouteErrorCode.GENERIC, "route of circuit " + circuit + " has an egress without address");
+            return refused(RouteErrorCode.GENERIC, "route of circuit " + circuit + " has an egress without an address");
         }
         XgressAddress address = new XgressAddress(egress.getAddress());
         if (forwarder.has(address)) {
@@ -171,7 +171,7 @@ public final class RouteHandler {
         if (!dials.take(service)) {
             return refused(
                     RouteErrorCode.RESOURCES_NOT_AVAILABLE,
-                    "this router is dialing too many terminators of this service: try again later");
+                    "this router has too many pending dials for this service: try again later");
         }
         Map<Integer, byte[]> peerData = new HashMap<>();
         egress.getPeerDataMap().forEach((id, value) -> peerData.put(id, value.toByteArray()));

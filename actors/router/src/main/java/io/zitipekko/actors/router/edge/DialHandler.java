@@ -286,13 +286,13 @@ final class DialHandler {
             try {
                 connected(dial, pending, CreateCircuitResponse.from(answer));
             } catch (IllegalArgumentException e) {
-                refuse(dial, pending, internal("controller's answer: " + e.getMessage()), "");
+                refuse(dial, pending, internal("controller response: " + e.getMessage()), "");
             }
         } else if (answer.contentType() == ControlContentType.ERROR) {
             EdgeError error = EdgeError.from(answer);
             refuse(dial, pending, StructuredError.of(error.code(), error.retryHint(), error.text()), error.circuitId());
         } else {
-            refuse(dial, pending, internal("controller answered with type " + answer.contentType()), "");
+            refuse(dial, pending, internal("controller responded with type " + answer.contentType()), "");
         }
     }
 
@@ -304,7 +304,7 @@ final class DialHandler {
         Throwable cause = failure == null ? null : Cause.of(failure);
         return cause instanceof NoControllerException
                 ? null
-                : internal("no answer from the controller: " + (cause == null ? "none" : Explanation.of(cause)));
+                : internal("no response from the controller: " + (cause == null ? "none" : Explanation.of(cause)));
     }
 
     /** @param error null if there is no controller at all */
@@ -338,7 +338,7 @@ final class DialHandler {
         SdkEnd end = opened.get().sdkEnd;
         if (!connection.occupy(dial.connId, pending, end, dial.grant)) {
             // The SDK has given up or disconnected, so nobody needs the circuit.
-            dial.span.end("the SDK has gone");
+            dial.span.end("the SDK disconnected");
             opened.get().discard();
             return;
         }
@@ -432,7 +432,7 @@ final class DialHandler {
         void discard() {
             sdkEnd.onChannelClosed();
             if (circuitEnd != null) {
-                circuitEnd.close("nobody waits for the circuit any more");
+                circuitEnd.close("the circuit is no longer needed");
             }
         }
     }

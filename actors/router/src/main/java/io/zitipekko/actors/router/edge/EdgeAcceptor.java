@@ -64,7 +64,7 @@ final class EdgeAcceptor implements ChannelAcceptor {
     public CompletionStage<HelloAnswer> onHello(Hello hello, TlsPeer peer) {
         Optional<X509Certificate> leaf = peer.certificates().leaf();
         if (leaf.isEmpty()) {
-            refused(peer, "nobody known", "no client certificate");
+            refused(peer, "unauthenticated client", "no client certificate");
         }
         HelloAnswer answer = leaf.isEmpty()
                 ? new HelloAnswer.Drop("no client certificate")
@@ -82,7 +82,7 @@ final class EdgeAcceptor implements ChannelAcceptor {
                 .certificates()
                 .leaf()
                 .map(leaf -> "certificate " + Fingerprint.of(leaf))
-                .orElse("nobody known");
+                .orElse("unauthenticated client");
     }
 
     /** Underlays of a channel must have the same certificate and the same token. */
@@ -118,9 +118,9 @@ final class EdgeAcceptor implements ChannelAcceptor {
                                         "authentication failed: " + failure.getMessage());
                                 channel.close("authentication failed: " + failure.getMessage());
                             } else if (session.isEmpty()) {
-                                String reason = "its token is unknown, revoked or expired, or its certificate has ended"
-                                        + " or is not of its API session (if all clients are refused, check this"
-                                        + " machine's clock)";
+                                String reason = "its token is unknown, revoked or expired, or its certificate has"
+                                        + " expired or does not belong to its API session (if all clients are"
+                                        + " refused, check this machine's clock)";
                                 refused(channel.peer(), subject(channel), reason);
                                 channel.close(reason);
                             } else {

@@ -153,7 +153,7 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
                 .refusals()
                 .refused(
                         door,
-                        owner == null ? "nobody known" : described(owner),
+                        owner == null ? "unauthenticated client" : described(owner),
                         channel.peer().remoteAddress(),
                         owner == null ? "a service" : service(owner, request),
                         reason);
@@ -349,7 +349,7 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
         if (services.certificates().admits(channel.peer().certificates())) {
             checkSession();
         } else {
-            close("client certificate is not trusted any more");
+            close("client certificate is no longer trusted");
         }
     }
 
@@ -408,7 +408,7 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
     public void checkCertificate(LegacyApiSession known) {
         EdgeSession owner = session;
         if (owner != null && owner.listed() && !known.fingerprints().contains(owner.fingerprint())) {
-            close("client certificate is not one of its API session any more");
+            close("client certificate no longer belongs to its API session");
         }
     }
 

@@ -279,6 +279,6 @@ public final class EdgeSide implements AutoCloseable {
     @Override
     public void close() {
         registrations.forEach(Registration::close);
-        services.registry().all().forEach(connection -> connection.close("router stops"));
+        services.registry().all().forEach(connection -> connection.close("router is stopping"));
     }
 }

@@ -150,7 +150,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
         } else if (!doors.isEmpty()) {
             lastDoor = now;
         } else if (now - lastDoor > PATIENCE_NANOS) {
-            warn("no controller can be reached in the fleet's cluster, so this router joins it anew");
+            warn("no controller is reachable in the fleet's cluster: rejoining");
             end(running, PAUSE_NANOS);
         }
         return this;
@@ -172,8 +172,8 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
         asking = false;
         Message answer = m.answer();
         if (answer == null) {
-            warn("no controller tells where the fleet's cluster is, so this router stays on ordinary control channels:"
-                    + " do the controllers' files have a section 'fleet'?");
+            warn("no controller advertises a fleet cluster, so this router keeps using regular control"
+                    + " channels: do the controllers' config files have a 'fleet' section?");
             return this;
         }
         String text = answer.bodyText();
@@ -185,11 +185,11 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             places.add(text);
             start();
         } else if (!text.isEmpty()) {
-            warn("this router stays on ordinary control channels: " + text);
+            warn("this router keeps using regular control channels: " + text);
             notBefore = System.nanoTime() + PAUSE_WITHOUT_ROOM_NANOS;
         } else {
-            warn("the controllers have no cluster for fleets yet, so this router stays on ordinary control channels: do"
-                    + " their files have a section 'fleet'?");
+            warn("the controllers have no fleet cluster yet, so this router keeps using regular control"
+                    + " channels: do their config files have a 'fleet' section?");
         }
         return this;
     }
@@ -234,8 +234,9 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
         starting = false;
         ActorSystem<?> started = m.system();
         if (started == null) {
-            warn("the fleet's port " + port.address() + " cannot be opened, so this router stays on ordinary control"
-                    + " channels: " + (m.failure() == null ? "no reason" : Explanation.of(m.failure())));
+            warn("cannot open fleet port " + port.address()
+                    + ", so this router keeps using regular control channels: "
+                    + (m.failure() == null ? "no reason" : Explanation.of(m.failure())));
             notBefore = System.nanoTime() + 10 * PAUSE_NANOS;
             return this;
         }
@@ -254,7 +255,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             // A dead controller's door is gone some seconds before its streams end.
             doors.retain(m.doors())
                     .forEach(controller ->
-                            controllers.reconnect(controller, "the controller is out of reach in the fleet's cluster"));
+                            controllers.reconnect(controller, "the controller is unreachable in the fleet's cluster"));
         }
         return this;
     }
@@ -265,8 +266,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             return this;
         }
         if (!m.answer().refusal().isEmpty()) {
-            warn("this router returns to ordinary control channels: "
-                    + m.answer().refusal());
+            warn("this router is falling back to regular control channels: " + m.answer().refusal());
             end(now, PAUSE_WITHOUT_ROOM_NANOS);
         } else if (m.answer().open()) {
             ControllerId controller = new ControllerId(m.answer().controller());
@@ -280,7 +280,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             // Move one channel at a time, so that the router always has a controller if there are several.
             if (usable && !doors.hasEntered(controller) && System.nanoTime() - nextMove >= 0) {
                 nextMove = System.nanoTime() + MOVE_NANOS;
-                controllers.reconnect(controller, "the control channel moves into the fleet's cluster");
+                controllers.reconnect(controller, "the control channel is moving to the fleet's cluster");
             }
         }
         return this;
@@ -300,7 +300,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             notBefore = System.nanoTime() + PAUSE_NANOS;
         }
         if (member && !life.isOver()) {
-            LOG.warn("this router is out of the fleet's cluster, uses ordinary control channels and joins again");
+            LOG.warn("this router dropped out of the fleet's cluster: using regular control channels while it rejoins");
         }
         member = false;
         return this;

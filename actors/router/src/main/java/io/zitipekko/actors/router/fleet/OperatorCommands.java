@@ -23,13 +23,13 @@ public final class OperatorCommands {
     public static void connect(ControlMessages messages, Runnable restart, Supplier<CompletionStage<Void>> renew) {
         messages.on(ControlContentType.RESTART_ROUTER, (from, message) -> {
                     LOG.info(
-                            "the router starts again: an operator ordered it through controller {}", from.controller());
-                    from.channel().reply(Lane.DEFAULT, message, Results.success("the router starts again"));
+                            "router is restarting: requested by an operator through controller {}", from.controller());
+                    from.channel().reply(Lane.DEFAULT, message, Results.success("router is restarting"));
                     restart.run();
                 })
                 .on(ControlContentType.RENEW_ROUTER_CERTIFICATES, (from, message) -> renew.get()
                         .handle((done, failure) -> failure == null
-                                ? Results.success("the certificates are renewed")
+                                ? Results.success("certificates renewed")
                                 : Results.failure(
                                         String.valueOf(Cause.of(failure).getMessage())))
                         .thenAccept(answer -> from.channel().reply(Lane.DEFAULT, message, answer)));

@@ -272,7 +272,7 @@ public final class Forwarder {
     /** Registers the terminator's end, before its route. @throws RouteException when the address is in use */
     public void attachEgress(XgressAddress address, LocalEnd end) {
         if (destinations.putIfAbsent(address, end) != null) {
-            throw new RouteException(RouteErrorCode.GENERIC, "address " + address + " is in use already");
+            throw new RouteException(RouteErrorCode.GENERIC, "address " + address + " is already in use");
         }
     }
 

@@ -75,7 +75,7 @@ final class CircuitInspection {
                         if (state.isPresent()) {
                             ends.set(address, state.get().put("address", address));
                         } else {
-                            errors.add("the SDK at " + address + " does not tell the state of its end");
+                            errors.add("the SDK at " + address + " did not report the state of its circuit end");
                         }
                         return sum;
                     });

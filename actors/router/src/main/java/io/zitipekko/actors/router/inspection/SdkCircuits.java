@@ -75,17 +75,17 @@ final class SdkCircuits {
     record Answer(@Nullable JsonNode circuits, String fault) {
         static Answer of(@Nullable Message message, @Nullable Throwable failure, int expected) {
             if (message == null) {
-                return new Answer(null, failure == null ? "no answer" : Explanation.of(failure));
+                return new Answer(null, failure == null ? "no response" : Explanation.of(failure));
             }
             if (message.body().size() > LONGEST_ANSWER + (long) LONGEST_CIRCUIT * expected) {
                 return new Answer(
-                        null, "the answer has " + message.body().size() + " bytes for " + expected + " circuits");
+                        null, "the response has " + message.body().size() + " bytes for " + expected + " circuits");
             }
             try {
                 JsonNode circuits = JSON.readTree(message.bodyText()).at("/values/circuits/circuits");
-                return circuits.isObject() ? new Answer(circuits, "") : new Answer(null, "the answer has no circuits");
+                return circuits.isObject() ? new Answer(circuits, "") : new Answer(null, "the response has no circuits");
             } catch (JsonProcessingException e) {
-                return new Answer(null, "the answer is no JSON");
+                return new Answer(null, "the response is not JSON");
             }
         }
     }

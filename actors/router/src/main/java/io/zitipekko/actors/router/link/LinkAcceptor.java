@@ -105,15 +105,15 @@ public final class LinkAcceptor implements ChannelAcceptor {
     private HelloAnswer judge(Hello hello, TlsPeer peer) {
         Optional<String> meant = hello.headers().string(LinkHeaders.DIALED_ROUTER_ID);
         if (meant.isPresent() && !meant.get().equals(self.value())) {
-            return new HelloAnswer.Drop("the dialer wants to reach router " + meant.get() + ", this is " + self);
+            return new HelloAnswer.Drop("the dialer wants router " + meant.get() + ", but this is " + self);
         }
         Optional<String> claimed = hello.headers().string(LinkHeaders.ROUTER_ID).filter(s -> !s.isBlank());
         if (claimed.isEmpty() || claimed.get().length() > 255) {
             return new HelloAnswer.Drop(
-                    "the dialer does not say which router it is (header " + LinkHeaders.ROUTER_ID + ")");
+                    "the dialer did not send its router id (header " + LinkHeaders.ROUTER_ID + ")");
         }
         if (linkId(hello).isBlank() || linkId(hello).length() > 255) {
-            return new HelloAnswer.Drop("the dialer gives no usable link id");
+            return new HelloAnswer.Drop("the dialer sent no valid link id");
         }
         try {
             LeafVerifier.verify(peer.certificates(), identity.get().anchors(), clock.instant());
@@ -135,7 +135,7 @@ public final class LinkAcceptor implements ChannelAcceptor {
                         channel.peer().remote().getHostString(),
                         reason,
                         more -> LOG.info(
-                                "link {} from {} ended before it was verified: {}{}",
+                                "link {} from {} closed before it was verified: {}{}",
                                 PlainText.of(linkId(hello)),
                                 PlainText.of(claimed.value()),
                                 PlainText.of(reason),

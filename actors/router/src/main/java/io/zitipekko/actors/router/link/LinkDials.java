@@ -71,7 +71,7 @@ final class LinkDials {
     private static TransportAddress addressOf(Listener listener) {
         TransportAddress address = TransportAddress.parse(listener.getAddress());
         if (!address.type().equals(PROTOCOL)) {
-            throw new IllegalArgumentException("address " + address + " (expected: an address that begins with tls:)");
+            throw new IllegalArgumentException("address " + address + " (expected: an address that starts with tls:)");
         }
         return address;
     }

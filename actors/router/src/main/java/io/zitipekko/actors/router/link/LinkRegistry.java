@@ -193,7 +193,7 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
                         }
                     });
                 case REMOVED -> removed(peer);
-                case UNRECOGNIZED -> getContext().getLog().warn("peer {} has an unknown state, which is ignored", peer);
+                case UNRECOGNIZED -> getContext().getLog().warn("ignoring unknown state of peer {}", peer);
             }
         }
         return this;
@@ -317,7 +317,7 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
         if (w.failedWithNews(m.why())) {
             getContext()
                     .getLog()
-                    .warn("no link to router {} at {} (try {}): {}", m.key().remote(), tried, w.failures(), m.why());
+                    .warn("cannot open a link to router {} at {} (attempt {}): {}", m.key().remote(), tried, w.failures(), m.why());
         }
         timers.startSingleTimer(m.key(), new Dial(m.key()), pause);
         return this;
@@ -330,7 +330,7 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
         WantedLink w = wanted.get(link.key);
         if (link.dialed) {
             if (w == null) {
-                link.close("the link is no longer wanted");
+                link.close("the link is no longer needed");
                 return this;
             }
             w.connected();
@@ -351,7 +351,7 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
                                 && rejections.merge(link.key, 1, Integer::sum) <= MAX_REJECTIONS);
         attach(link, m.handlers());
         if (existing != null && rejected) {
-            getContext().getLog().info("{} is a duplicate of {} and is given up", link, existing);
+            getContext().getLog().info("{} is a duplicate of {}: closing it", link, existing);
             if (link.dialed) {
                 link.close("duplicate of link " + existing.id);
             } else {
@@ -385,12 +385,12 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
         link.start();
         if (link.isClosed()) {
             // The link closed before its handler knew it, so report that here.
-            getContext().getSelf().tell(new Closed(link, "closed at once"));
+            getContext().getSelf().tell(new Closed(link, "closed immediately"));
         }
     }
 
     private void replaced(RouterLink old) {
-        getContext().getLog().info("{} is replaced", old);
+        getContext().getLog().info("{} was replaced", old);
         reports.duplicate(old);
         timers.startSingleTimer(
                 old,
@@ -478,14 +478,14 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
             if (link.id.equals(fault.getId())
                     && (fault.getIteration() == 0
                             || Integer.compareUnsigned(fault.getIteration(), link.iteration) >= 0)) {
-                link.close("a controller reports the link as faulty");
+                link.close("a controller reported the link as faulty");
             }
         }
         return this;
     }
 
     private Behavior<Command> onStop() {
-        List.copyOf(attached).forEach(l -> l.close("this router stops"));
+        List.copyOf(attached).forEach(l -> l.close("this router is stopping"));
         return this;
     }
 }

@@ -60,6 +60,6 @@ public final class RouterVerifier {
                         TIMEOUT)
                 .thenApply(answer -> Results.isSuccess(answer)
                         ? Optional.empty()
-                        : Optional.of("the controller says: " + answer.bodyText()));
+                        : Optional.of("the controller responded: " + answer.bodyText()));
     }
 }

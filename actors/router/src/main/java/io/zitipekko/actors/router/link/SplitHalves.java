@@ -43,7 +43,7 @@ final class SplitHalves {
             other.half().channel().close("another half of the same split link arrived");
         }
         if (waiting.size() >= MAX_WAITING) {
-            half.channel().close("too many halves of split links wait for their other half");
+            half.channel().close("too many split links are waiting for their second half");
             return Optional.empty();
         }
         waiting.put(pairing, new Waiting(half, clock.instant()));

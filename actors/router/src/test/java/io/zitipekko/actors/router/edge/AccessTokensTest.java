@@ -90,7 +90,7 @@ class AccessTokensTest {
         AccessToken token = verified(claims().build());
         assertThat(token.endedBy(model, Instant.now())).isEmpty();
 
-        assertThat(token.endedBy(new TestModel(), Instant.now())).contains("key of the access token withdrawn");
+        assertThat(token.endedBy(new TestModel(), Instant.now())).contains("the access token's signing key was removed");
     }
 
     private static JWTClaimsSet.Builder claims() {

@@ -74,12 +74,12 @@ final class HostingTest extends EdgeTestBase {
         host.next(2);
 
         switchEncryption(true);
-        assertRefused(host.next(2), 11, 2, "the service's encryption has changed");
+        assertRefused(host.next(2), 11, 2, "the service's encryption setting has changed");
         assertThat(world.hostRouter.edge.terminatorCount())
                 .as("the listener with a key stays")
                 .isEqualTo(1);
         switchEncryption(false);
-        assertRefused(host.next(1), 11, 2, "the service's encryption has changed");
+        assertRefused(host.next(1), 11, 2, "the service's encryption setting has changed");
 
         await().atMost(TestSdk.SOON).until(() -> world.controllers.terminators().isEmpty());
     }

@@ -190,7 +190,7 @@ final class SessionEndsTest extends EdgeTestBase {
                 sdk,
                 updateToken(sdk, accessToken("as-oidc", HOUR.multipliedBy(3))),
                 2,
-                "client certificate is not trusted any more");
+                "client certificate is no longer trusted");
     }
 
     @Test

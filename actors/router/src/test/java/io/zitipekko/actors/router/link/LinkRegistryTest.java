@@ -353,7 +353,7 @@ final class LinkRegistryTest {
         registry.tell(
                 new LinkRegistry.Up(new RouterLink("a", KEY, 1, true, "tls:r2:1", channel, channel), List.of(handler)));
 
-        eventually(() -> assertThat(channel.reason).contains("no longer wanted"));
+        eventually(() -> assertThat(channel.reason).contains("no longer needed"));
         assertThat(table.size()).isZero();
     }
 

@@ -99,7 +99,7 @@ final class EventJson {
         try {
             return MAPPER.writeValueAsBytes(json);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree always has a text", e);
+            throw new IllegalStateException("a JSON tree can always be serialized", e);
         }
     }
 

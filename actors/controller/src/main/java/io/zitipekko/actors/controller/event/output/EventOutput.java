@@ -136,7 +136,7 @@ public final class EventOutput implements AutoCloseable {
             dropped.addAndGet(-count);
             failing = false;
             LOG.warn(
-                    "events.{}: {} events were dropped, because they could not be written in time",
+                    "events.{}: dropped {} events because the output is too slow",
                     settings.name(),
                     count);
         } catch (IOException | RuntimeException e) {

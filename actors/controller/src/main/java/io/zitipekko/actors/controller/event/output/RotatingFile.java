@@ -146,10 +146,10 @@ final class RotatingFile implements EventLines {
             Files.move(path, aside);
             fullAt = maxBytes;
         } catch (NoSuchFileException e) {
-            LOG.warn("{} was deleted or moved away: it begins anew", path);
+            LOG.warn("{} was deleted or moved: starting a new file", path);
             fullAt = maxBytes;
         } catch (IOException e) {
-            LOG.warn("{} cannot be renamed, so it grows beyond its limit: {}", path, e.toString());
+            LOG.warn("cannot rotate {}, so it will grow beyond its size limit: {}", path, e.toString());
             fullAt = size + maxBytes;
         }
         // If the file cannot be opened now, the next line opens it.
@@ -178,7 +178,7 @@ final class RotatingFile implements EventLines {
             }
             fresh.setPermissions(former.permissions());
         } catch (IOException e) {
-            LOG.warn("{} does not have the group and mode of the full file before it: {}", path, e.toString());
+            LOG.warn("could not copy the group and mode of the rotated file to {}: {}", path, e.toString());
         }
     }
 
@@ -190,7 +190,7 @@ final class RotatingFile implements EventLines {
                 Files.deleteIfExists(old);
             }
         } catch (IOException e) {
-            LOG.warn("old files beside {} could not be deleted: {}", path, e.toString());
+            LOG.warn("could not delete old rotated files of {}: {}", path, e.toString());
         }
     }
 

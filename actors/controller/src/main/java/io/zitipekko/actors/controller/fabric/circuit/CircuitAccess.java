@@ -31,10 +31,10 @@ public final class CircuitAccess {
     private static Optional<String> dialerLost(CircuitDial dial, RouterId ingress, ModelView view, Instant now) {
         ServiceId service = dial.service().id();
         if (view.get(Services.TYPE, service).isEmpty()) {
-            return Optional.of("its service is gone");
+            return Optional.of("its service was deleted");
         }
         if (!mayServe(ingress, view)) {
-            return Optional.of("the router that dialed is gone or disabled");
+            return Optional.of("the dialing router was deleted or disabled");
         }
         Optional<String> sessionLost = dial.right().flatMap(right -> right.lost(view));
         if (sessionLost.isPresent()) {
@@ -43,7 +43,7 @@ public final class CircuitAccess {
         if (dial.identity().isEmpty()) {
             return CircuitAdmission.mayUse(ingress, dial.service(), view)
                     ? Optional.empty()
-                    : Optional.of("its service may not be reached over router " + ingress + " any more");
+                    : Optional.of("its service is no longer allowed on router " + ingress);
         }
         return identityLost(
                 "its identity", dial.identity().get(), dial.right(), service, PolicyType.DIAL, ingress, view, now);
@@ -51,7 +51,7 @@ public final class CircuitAccess {
 
     private static Optional<String> hostLost(CircuitTable.Ends end, CircuitDial dial, ModelView view, Instant now) {
         if (!mayServe(end.router(), view)) {
-            return Optional.of("the host's router is gone or disabled");
+            return Optional.of("the hosting router was deleted or disabled");
         }
         Optional<SessionAccess> by = end.hostedBy();
         Optional<String> sessionLost = by.flatMap(right -> right.lost(view));
@@ -79,11 +79,11 @@ public final class CircuitAccess {
         if (!(right.isPresent()
                 ? right.get().admits(view, identity, service, type, now)
                 : view.policies().allowsUnchecked(identity, service, type))) {
-            return Optional.of(who + " has no " + type + " right to the service any more");
+            return Optional.of(who + " no longer has " + type + " permission for the service");
         }
         return view.policies().mayUse(identity, service, router)
                 ? Optional.empty()
-                : Optional.of(who + " may not use router " + router + " for the service any more");
+                : Optional.of(who + " may no longer use router " + router + " for the service");
     }
 
     private static boolean mayServe(RouterId router, ModelView view) {

@@ -196,7 +196,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                                 again -> create(state, opening, parent, ingress, request, arrived, looks - 1));
                     });
                 }
-                LOG.debug("circuit refused to {}: {}", ingress, refused.text());
+                LOG.debug("circuit request from {} refused: {}", ingress, refused.text());
                 Message answer = CircuitReply.failure(request, refused.code(), refused.hint(), refused.text(), "");
                 // Rights do not depend on the routers that a controller reaches.
                 ingress.reply(
@@ -331,7 +331,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 return attemptFailed(
                         route.getKey(),
                         new CircuitFailure(
-                                CircuitFailure.Cause.ROUTER_ERR_GENERIC, "router is not connected any more"));
+                                CircuitFailure.Cause.ROUTER_ERR_GENERIC, "router is no longer connected"));
             }
         }
         return this;
@@ -488,7 +488,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         } catch (IllegalArgumentException e) {
             return fail(new CircuitFailure(
                     CircuitFailure.Cause.ROUTER_ERR_GENERIC,
-                    "the host's peer data cannot be passed on: " + e.getMessage()));
+                    "the host's peer data cannot be forwarded: " + e.getMessage()));
         }
         leftovers.removeAll(plan().path().nodes());
         leftovers.forEach(r -> state.unroutes().unroute(r, id, true));
@@ -515,7 +515,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 .ifPresent(reason -> getContext().getSelf().tell(new Remove(true, reason)));
         if (!ingress.reply(Lane.HIGH, request, answer)) {
             // The requesting router has disconnected, so nobody would ever close the circuit.
-            getContext().getSelf().tell(new Remove(true, "the router that asked is gone"));
+            getContext().getSelf().tell(new Remove(true, "the requesting router disconnected"));
         }
         return open;
     }
@@ -538,7 +538,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         if (itsEnd && routed.contains(closed.from())) {
             leftovers.addAll(plan().path().nodes());
             return fail(new CircuitFailure(
-                    CircuitFailure.Cause.ROUTER_ERR_GENERIC, "an end closed while the circuit was being built"));
+                    CircuitFailure.Cause.ROUTER_ERR_GENERIC, "one end closed while the circuit was being created"));
         }
         return this;
     }

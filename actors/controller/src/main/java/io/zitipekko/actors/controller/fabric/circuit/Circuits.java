@@ -189,7 +189,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
                                     dial.request(),
                                     EdgeErrorCode.INTERNAL,
                                     RetryHint.TOO_BUSY,
-                                    "router " + router + " has too many circuits being opened",
+                                    "router " + router + " has too many pending circuits",
                                     ""));
             return this;
         }
@@ -206,7 +206,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     @SuppressWarnings("EqualsIncompatibleType") // the signal names the actor without its type
     private Behavior<Command> circuitFailed(ChildFailed failed) {
         opening.end(failed.getRef());
-        LOG.error("a circuit's actor failed, its circuit is removed", failed.getCause());
+        LOG.error("circuit actor failed; removing its circuit", failed.getCause());
         for (Map.Entry<CircuitId, CircuitTable.Entry> circuit :
                 state.circuits().entries().entrySet()) {
             if (circuit.getValue().actor().equals(failed.getRef())) {
@@ -305,7 +305,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
         }
         if (!confirmed.orphans().isEmpty()) {
             LOG.info(
-                    "{} circuits of controller {} are adopted",
+                    "adopted {} circuits of controller {}",
                     confirmed.orphans().size(),
                     confirmed.orphans().get(0).owner());
         }
@@ -337,7 +337,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     private void compare(CircuitTable.Entry entry, RouterId router, RouterCircuits circuits) {
         CircuitStatus status = entry.status().orElseThrow();
         if (!circuits.has(status.id())) {
-            entry.actor().tell(new CircuitActor.Remove(true, "its router has lost it"));
+            entry.actor().tell(new CircuitActor.Remove(true, "its router no longer has it"));
         } else if (entry.ends()
                 .filter(ends -> circuits.hasClosedEnd(ends.plan(), status.createdAt(), state.now()))
                 .isPresent()) {
@@ -399,7 +399,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
                 .propose(new Proposal(List.of(change), Proposal.Author.CONTROLLER))
                 .whenComplete((commit, failure) -> {
                     if (failure != null) {
-                        LOG.warn("invalid terminator {} could not be changed: {}", t.id(), failure.getMessage());
+                        LOG.warn("could not update invalid terminator {}: {}", t.id(), failure.getMessage());
                     }
                 });
         return this;
@@ -427,7 +427,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     private Behavior<Command> searched(Searched searched) {
         searching = false;
         if (searched.failure() != null) {
-            LOG.error("the search for cheaper paths failed", searched.failure());
+            LOG.error("smart reroute failed", searched.failure());
         }
         return this;
     }

@@ -209,7 +209,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
                     .map(r -> r.send(Lane.HIGH, ControlContentType.ROUTE, route.getValue()))
                     .orElse(false);
             if (!sent) {
-                return rerouteFailed("router " + route.getKey() + " is not connected any more");
+                return rerouteFailed("router " + route.getKey() + " is no longer connected");
             }
         }
         return this;
@@ -278,7 +278,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
     private Behavior<CircuitActor.Command> endClosed(CircuitActor.EndClosed closed) {
         boolean itsEnd = closed.from().equals(plan.path().ingress())
                 || closed.from().equals(plan.path().egress());
-        return itsEnd ? end(false, "closed by an end") : this;
+        return itsEnd ? end(false, "closed by one end") : this;
     }
 
     private Behavior<CircuitActor.Command> idle(CircuitActor.Idle idle) {
@@ -290,7 +290,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
         }
         Optional<Service> service = state.model().view().get(Services.TYPE, status.serviceId());
         if (service.isEmpty()) {
-            return end(true, "its service is gone");
+            return end(true, "its service was deleted");
         }
         long limit = service.get().maxIdleTimeMillis();
         boolean fromEnd = idle.from().equals(path.ingress()) || idle.from().equals(path.egress());

@@ -76,7 +76,7 @@ final class OpeningCircuits {
                                 EdgeErrorCode.INTERNAL,
                                 RetryHint.TOO_BUSY,
                                 "router " + router + " is busy, and " + count + " circuits of '" + caller
-                                        + "' are being opened there: try again later",
+                                        + "' are already pending there: try again later",
                                 false,
                                 admitted.dial().parties());
                     }

@@ -118,11 +118,11 @@ public final class ControlAcceptor implements ChannelAcceptor {
     private HelloAnswer check(Hello hello, TlsPeer peer) throws UntrustedPeerException {
         Headers headers = hello.headers();
         if (headers.string(ChannelHeaders.TYPE).filter(MESH_TYPE::equals).isPresent()) {
-            return new HelloAnswer.Drop("type " + MESH_TYPE + " is not served");
+            return new HelloAnswer.Drop("channel type " + MESH_TYPE + " is not supported");
         }
         PeerIdentity identity = LeafVerifier.verify(peer.certificates(), anchors, state.now());
         if (hello.token().isBlank() || hello.token().length() > EntityId.MAX_LENGTH) {
-            return new HelloAnswer.Drop("no usable router id");
+            return new HelloAnswer.Drop("missing or invalid router id");
         }
         RouterId id = new RouterId(hello.token());
         Optional<String> refusal = refusal(id, identity);
@@ -130,7 +130,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
                 && state.routers()
                         .connectedWithin(id, state.settings().network().routerConnectChurnLimit(), state.now())) {
             return new HelloAnswer.Drop(refusal.or(() -> state.routers().get(id).map(ControlAcceptor::secondConnection))
-                    .orElse("the router was connected a moment ago"));
+                    .orElse("the router reconnected too quickly"));
         }
         if (refusal.isPresent()) {
             return opensChannel(headers)
@@ -146,7 +146,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
     /** A router that has lost its channel also comes here, if it noticed that before the controller did. */
     private static String secondConnection(ConnectedRouter first) {
         return "it is already connected from " + first.remoteAddress()
-                + ". If this repeats, two routers run with the same identity: stop one, and enroll it as a new router";
+                + ". If this repeats, two routers share one identity: stop one, and enroll it as a new router";
     }
 
     private Optional<EdgeRouter> record(RouterId id) {
@@ -176,7 +176,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
     public ChannelHandler onChannel(Channel channel, Hello hello) {
         Optional<VersionInfo> version = version(hello.headers());
         if (version.isEmpty()) {
-            channel.close("hello without a version that can be read (header " + ChannelHeaders.HELLO_VERSION + ")");
+            channel.close("hello has no readable version (header " + ChannelHeaders.HELLO_VERSION + ")");
             return new Refused();
         }
         ConnectedRouter router;
@@ -184,7 +184,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
             PeerIdentity identity = LeafVerifier.verify(channel.peer().certificates(), anchors, state.now());
             router = new ConnectedRouter(channel, identity, status(channel, hello, version.get()));
         } catch (UntrustedPeerException | InvalidProtocolBufferException e) {
-            channel.close("hello cannot be used: " + e.getMessage());
+            channel.close("invalid hello: " + e.getMessage());
             return new Refused();
         }
         Optional<String> refusal = refusal(router.id(), router.peer());
@@ -199,7 +199,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
         if (older.isPresent()) {
             // Close both. The router dials again and finds no other channel (protocol/03 section 6.2).
             Routers.LOG.warn(
-                    "{} connects from {}, but {}", router, router.remoteAddress(), secondConnection(older.get()));
+                    "{} is connecting from {}, but {}", router, router.remoteAddress(), secondConnection(older.get()));
             older.get().close("the router connected a second time");
             channel.close("the router is still connected");
             return new Refused();

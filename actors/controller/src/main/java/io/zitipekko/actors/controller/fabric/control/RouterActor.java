@@ -254,7 +254,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
                     .whenComplete((commit, failure) -> {
                         if (failure != null) {
                             Routers.LOG.warn(
-                                    "{}: {} invalid terminators stay: {}",
+                                    "{}: could not remove {} invalid terminators: {}",
                                     router,
                                     invalid.size(),
                                     failure.getMessage());
@@ -268,7 +268,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
         getContext()
                 .getLog()
                 .info(
-                        "{}: terminator {} is not valid there ({} {}), removed",
+                        "{}: removed terminator {}, which the router reports as invalid ({} {})",
                         router,
                         id,
                         answer.getReason(),

@@ -39,7 +39,7 @@ public final class RouterRelay {
             implements ControllerMessage {
         @Override
         public String toString() {
-            return "question " + number + " for router " + router;
+            return "request " + number + " for router " + router;
         }
     }
 
@@ -49,7 +49,7 @@ public final class RouterRelay {
             implements ControllerMessage {
         @Override
         public String toString() {
-            return "answer to question " + number;
+            return "response to request " + number;
         }
     }
 
@@ -102,9 +102,9 @@ public final class RouterRelay {
     /** A controller of the lowest level may ignore questions. */
     private IllegalStateException silent(RouterId router, String controller) {
         boolean relays = Controllers.has(state.model().view(), controller, CapabilityLevel.NUMBERED);
-        return new IllegalStateException("router '" + router + "' gave no answer through controller '" + controller
-                + "': the router may not know the request"
-                + (relays ? "" : ", or that controller has an older version"));
+        return new IllegalStateException("router '" + router + "' did not respond through controller '" + controller
+                + "': the router may not support the request"
+                + (relays ? "" : ", or that controller runs an older version"));
     }
 
     private void passOn(String from, Question question) {
@@ -130,8 +130,8 @@ public final class RouterRelay {
         return answer.body().size() > LONGEST_ANSWER
                 ? failed(
                         question,
-                        "the answer of router '" + question.router()
-                                + "' is too long for another controller: ask controller '" + cluster.self() + "'")
+                        "the response of router '" + question.router()
+                                + "' is too large to relay: send the request to controller '" + cluster.self() + "'")
                 : new Answer(
                         question.number(), answer.contentType(), encoded(answer.headers()), answer.bodyBytes(), null);
     }

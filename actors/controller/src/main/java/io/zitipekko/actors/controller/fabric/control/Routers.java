@@ -193,8 +193,8 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
                 PlainText.of(router.status().version().toString()));
         if (state.hasEdge(router.id()) && !router.status().version().isAtLeast(FIRST_WITH_DATA_MODEL)) {
             LOG.warn(
-                    "{} is older than OpenZiti {}: services that it hosts itself cannot be reached, and it refuses current"
-                            + " applications. Update it to 1.6 or newer",
+                    "{} is older than OpenZiti {}: services that it hosts itself are unreachable, and it"
+                            + " refuses current SDKs. Upgrade it to 1.6 or newer",
                     router,
                     FIRST_WITH_DATA_MODEL);
         }
@@ -213,7 +213,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         circuits.tell(new Circuits.RouterConnected(router));
         if (!isEnrolled(router.id(), router.peer().fingerprint())) {
             // The router lost its right after its hello.
-            router.close("router " + router.id() + " is not enrolled, disabled or deleted");
+            router.close("router " + router.id() + " is disabled, deleted or not enrolled");
         }
         return this;
     }
@@ -329,15 +329,15 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         List<Terminator> barred = state.terminators().soft().barred(commit, lost);
         for (Terminator terminator : barred.subList(0, Math.min(MOST_LOGGED, barred.size()))) {
             LOG.warn(
-                    "terminator {} may not serve any more: {}",
+                    "terminator {} lost bind access: {}",
                     terminator.id(),
                     state.terminators()
                             .soft()
                             .refusal(terminator, commit.after())
-                            .orElse("its right is back already"));
+                            .orElse("its access has since been restored"));
         }
         if (barred.size() > MOST_LOGGED) {
-            LOG.warn("{} more terminators may not serve any more since this change", barred.size() - MOST_LOGGED);
+            LOG.warn("{} more terminators lost bind access with this change", barred.size() - MOST_LOGGED);
         }
     }
 
@@ -358,7 +358,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
                 state.routers()
                         .get(before.id())
                         .ifPresent(router -> router.close(
-                                "router " + before.id() + " has a new certificate and must connect with it"));
+                                "router " + before.id() + " has a new certificate and must reconnect with it"));
             }
         }
     }
@@ -418,7 +418,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
             router.dismiss(
                     ControlContentType.DATA_STATE_CHANGE_SET,
                     disabled(id),
-                    now.isEmpty() ? "router deleted" : "router disabled or not enrolled any more");
+                    now.isEmpty() ? "router deleted" : "router disabled or no longer enrolled");
         });
     }
 

@@ -142,7 +142,7 @@ final class DataModelEvents {
             wire.setProcessMulti(multi);
         } else {
             throw new IllegalStateException(
-                    "posture checks of type " + check.subtype().typeId() + " have no wire form");
+                    "posture checks of type " + check.subtype().typeId() + " have no wire format");
         }
         return event(action).setPostureCheck(wire).build();
     }

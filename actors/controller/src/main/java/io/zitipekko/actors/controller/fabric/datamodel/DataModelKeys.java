@@ -112,7 +112,7 @@ final class DataModelKeys {
             return ByteString.copyFrom(certificate.getEncoded());
         } catch (CertificateEncodingException e) {
             throw new IllegalStateException(
-                    "certificate of " + certificate.getSubjectX500Principal() + " has no DER form", e);
+                    "certificate of " + certificate.getSubjectX500Principal() + " cannot be DER-encoded", e);
         }
     }
 }

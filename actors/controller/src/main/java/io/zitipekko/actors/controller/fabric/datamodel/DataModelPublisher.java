@@ -263,7 +263,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
         getContext()
                 .getLog()
                 .info(
-                        "router {} gets the data model at index {}: {} KiB in {} messages",
+                        "sending router {} the data model at index {}: {} KiB in {} messages",
                         router.id(),
                         snapshot.index(),
                         snapshot.bytes() >> 10,
@@ -313,7 +313,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
     private Behavior<Command> notEncoded(NotEncoded result) {
         encoding.remove(result.form());
         failed.add(result.form());
-        getContext().getLog().error("routers get no data model: {}", result.reason());
+        getContext().getLog().error("cannot send the data model to routers: {}", result.reason());
         return this;
     }
 
@@ -436,12 +436,13 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
                 getContext()
                         .getLog()
                         .warn(
-                                "router {} has had no data model since {} and refuses SDKs: {}",
+                                "router {} has had no data model since {} and is refusing SDKs: {}",
                                 feed.router().id(),
                                 since,
                                 feed.isLost()
                                         ? "it is not encoded yet"
-                                        : feed.partsLeft() + " messages of it wait for the router to read");
+                                        : feed.partsLeft()
+                                                + " of its messages are waiting for the router to read them");
                 feed.router().update(s -> s.withSyncStatus(SyncStatus.RESYNC_WAIT));
             } else if (since == null && feed.router().status().syncStatus() == SyncStatus.RESYNC_WAIT) {
                 feed.router().update(s -> s.withSyncStatus(SyncStatus.DONE));

@@ -298,11 +298,10 @@ final class DataModelSnapshot {
         /** Refuses a length before it takes memory. */
         void expect(long bytes) {
             if (bytes > longest) {
-                throw new IllegalStateException("the data model in OpenZiti's form has at least " + (bytes >> 20)
+                throw new IllegalStateException("the data model in OpenZiti's format is at least " + (bytes >> 20)
                         + " MiB (expected: up to " + (longest >> 20)
-                        + " MiB, a quarter of the heap and less than 2 GiB)."
-                        + " Use fewer policies that select everybody, a larger heap, or ziti-pekko's routers, which"
-                        + " take it in parts");
+                        + " MiB, a quarter of the heap and less than 2 GiB). Use fewer policies that match all"
+                        + " identities, a larger heap, or ziti-pekko routers, which receive it in parts");
             }
         }
 

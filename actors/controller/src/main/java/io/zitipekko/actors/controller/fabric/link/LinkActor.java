@@ -166,7 +166,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
         if (!reported.source().equals(source)
                 || !newer.dest().equals(report.dest())
                 || Integer.compareUnsigned(newer.iteration(), report.iteration()) < 0) {
-            getContext().getLog().debug("link {}: report of {} ignored: {}", id, reported.source(), newer);
+            getContext().getLog().debug("link {}: ignored report from {}: {}", id, reported.source(), newer);
             return this;
         }
         boolean redialed = newer.iteration() != report.iteration();
@@ -259,12 +259,12 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
     private Behavior<Command> notMeasured() {
         notMeasured++;
         return orphaned && destMeasures && linkState == State.CONNECTED && notMeasured >= REPORTS_WITHOUT_IT
-                ? gone("not measured by its other router any more")
+                ? gone("no longer measured by its other router")
                 : this;
     }
 
     private Behavior<Command> notListed(NotListed notListed) {
-        return notListed.source().equals(source) ? gone("not listed by its dialer any more") : this;
+        return notListed.source().equals(source) ? gone("no longer listed by its dialer") : this;
     }
 
     private Behavior<Command> disconnected(Disconnected disconnected) {
@@ -283,7 +283,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
             return this;
         }
         tellFault(dialer ? report.dest() : source);
-        return gone("router " + distrusted.router() + " was disabled, deleted or must enroll again");
+        return gone("router " + distrusted.router() + " was disabled or deleted, or must re-enroll");
     }
 
     private Behavior<Command> changed() {

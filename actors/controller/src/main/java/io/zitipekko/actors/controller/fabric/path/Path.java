@@ -17,7 +17,7 @@ public record Path(List<RouterId> nodes, List<LinkId> links, long cost) {
         links = List.copyOf(links);
         if (nodes.isEmpty() || links.size() != nodes.size() - 1) {
             throw new IllegalArgumentException("path of " + nodes.size() + " nodes and " + links.size()
-                    + " links (expected: at least one node, and one link less)");
+                    + " links (expected: at least one node, and one link fewer than nodes)");
         }
     }
 

@@ -45,7 +45,7 @@ public record AccessUpdate(
             return new StoredAccess(api, new SessionId(session));
         }
         if (identity == null) {
-            throw new IllegalArgumentException("a right without a session and an identity");
+            throw new IllegalArgumentException("access update has neither a session nor an identity");
         }
         return new TokenAccess(tokenIds, api, new IdentityId(identity), credentials, Instant.ofEpochSecond(issuedAt));
     }

@@ -259,12 +259,13 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
             getContext()
                     .getLog()
                     .warn(
-                            "{}: routers are disconnected for a moment, so that they follow another controller if they reach one",
-                            others.followed() ? "this controller lacks changes" : "no leader");
+                            "{}: briefly disconnecting routers so that they fail over to another"
+                                    + " controller, if one is reachable",
+                            others.followed() ? "this controller is out of sync" : "no Raft leader");
             state.routers()
                     .all()
                     .forEach(router ->
-                            router.close("this controller lacks the changes of the others: follow another one"));
+                            router.close("this controller is out of sync with the cluster: use another controller"));
         }
     }
 }

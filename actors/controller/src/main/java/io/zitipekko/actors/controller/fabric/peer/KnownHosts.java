@@ -104,10 +104,10 @@ public final class KnownHosts {
                 terminators.take(known);
                 restored.add(known.terminator().id());
             } catch (RuntimeException e) {
-                LOG.warn("{} is not restored: {}", host, e.getMessage());
+                LOG.warn("could not restore {}: {}", host, e.getMessage());
             }
         }
         int lost = terminators.recheck(model.view(), restored).size();
-        LOG.debug("{} hosts restored, {} without a right left out", restored.size() - lost, lost);
+        LOG.debug("restored {} hosted terminators, skipped {} without bind access", restored.size() - lost, lost);
     }
 }

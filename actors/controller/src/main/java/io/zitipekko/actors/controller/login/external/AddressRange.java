@@ -39,7 +39,7 @@ public record AddressRange(InetAddress first, int prefix) {
             // The exception below describes the fault.
         }
         throw new IllegalArgumentException(
-                "address range '" + text + "' (expected: an address as 10.1.2.3, or a range as 10.0.0.0/8)");
+                "address range '" + text + "' (expected: an address such as 10.1.2.3, or a range such as 10.0.0.0/8)");
     }
 
     /** Whether a text is a literal address, which needs no name look-up. */

@@ -103,16 +103,16 @@ final class KeyDownload {
     }
 
     private IOException late(@Nullable Exception cause) {
-        return new IOException("no whole answer within " + settings.timeout().toMillis() + " ms", cause);
+        return new IOException("no complete response within " + settings.timeout().toMillis() + " ms", cause);
     }
 
     private HttpUrl next(HttpUrl from, Response response) throws IOException {
         HttpUrl to = from.resolve(response.header("Location", ""));
         if (to == null) {
-            throw new IOException("a redirect to something that is no web address");
+            throw new IOException("redirect to an invalid URL");
         }
         if (from.isHttps() && !to.isHttps()) {
-            throw new IOException("a redirect from https to http, where anybody could change the keys");
+            throw new IOException("insecure redirect from https to http");
         }
         guard.check(to);
         return to;
@@ -120,10 +120,10 @@ final class KeyDownload {
 
     private static String text(Response response) throws IOException {
         if (response.code() != 200) {
-            throw new IOException("the server answered with status " + response.code() + " (expected: 200)");
+            throw new IOException("the server responded with status " + response.code() + " (expected: 200)");
         }
         if (response.body().source().request(LARGEST_ANSWER + 1L)) {
-            throw new IOException("an answer of more than " + LARGEST_ANSWER + " bytes");
+            throw new IOException("response larger than " + LARGEST_ANSWER + " bytes");
         }
         return response.body().source().readString(StandardCharsets.UTF_8);
     }

@@ -76,7 +76,7 @@ final class KeyFetchGuard {
         HttpUrl url = HttpUrl.parse(address.strip());
         if (url == null) {
             throw new RefusedAddressException(
-                    "'" + address + "' is no web address (expected: as https://idp.example.com/keys)");
+                    "'" + address + "' is not a valid URL (expected: a URL such as https://idp.example.com/keys)");
         }
         check(url);
         return url;
@@ -89,7 +89,7 @@ final class KeyFetchGuard {
             throw new RefusedAddressException("host " + host + " is refused by " + KEY + "deniedHostnames");
         }
         if (!settings.allowedHostnames().isEmpty() && !matches(settings.allowedHostnames(), host)) {
-            throw new RefusedAddressException("host " + host + " is not among " + KEY + "allowedHostnames");
+            throw new RefusedAddressException("host " + host + " is not in " + KEY + "allowedHostnames");
         }
         InetAddress literal = literal(host);
         if (literal != null) {
@@ -104,19 +104,19 @@ final class KeyFetchGuard {
                 Stream.concat(Stream.of(address), embedded(address)).toList()) {
             if (has(NEVER, one)) {
                 throw new RefusedAddressException(
-                        "address " + text + " is refused: it is a metadata, multicast or unspecified one");
+                        "address " + text + " is refused: it is a metadata, multicast or unspecified address");
             }
             if (has(LINK_LOCAL, one) && !allowedByItself(one)) {
                 throw new RefusedAddressException("address " + text
-                        + " is refused: it is link-local, and clouds keep secrets there. To admit it, add it to " + KEY
-                        + "allowedIPs");
+                        + " is refused: it is link-local, where cloud providers serve credentials. To allow it,"
+                        + " add it to " + KEY + "allowedIPs");
             }
             if (has(settings.deniedIps(), one)) {
                 throw new RefusedAddressException("address " + text + " is refused by " + KEY + "deniedIPs");
             }
             if (settings.blockPrivateAddresses() && has(PRIVATE, one) && !has(settings.allowedIps(), one)) {
                 throw new RefusedAddressException(
-                        "address " + text + " is refused: it is private. To admit it, add it to " + KEY + "allowedIPs");
+                        "address " + text + " is refused: it is private. To allow it, add it to " + KEY + "allowedIPs");
             }
         }
     }

@@ -37,11 +37,11 @@ public record KeyFetchSettings(
         allowedHostnames = List.copyOf(allowedHostnames);
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException(
-                    "time-out of fetching keys: " + timeout + " (expected: more than nothing)");
+                    "JWKS fetch timeout: " + timeout + " (expected: greater than 0)");
         }
         if (maxRedirects < 0) {
             throw new IllegalArgumentException(
-                    "redirects of fetching keys: " + maxRedirects + " (expected: 0 or more)");
+                    "JWKS fetch redirects: " + maxRedirects + " (expected: 0 or more)");
         }
     }
 }

@@ -61,10 +61,10 @@ final class PublicKeys {
         try {
             listed = JSONObjectUtils.getJSONArray(JSONObjectUtils.parse(json), "keys");
         } catch (ParseException e) {
-            throw new IOException("the answer is no key set: " + e.getMessage(), e);
+            throw new IOException("the response is not a JWKS: " + e.getMessage(), e);
         }
         if (listed == null) {
-            throw new IOException("the answer is no key set: it has no 'keys'");
+            throw new IOException("the response is not a JWKS: it has no 'keys'");
         }
         Map<String, PublicKey> keys = new LinkedHashMap<>();
         for (Object entry : listed) {
@@ -96,8 +96,9 @@ final class PublicKeys {
                         .getPublicKey()
                 : publicKey(JWK.parse(material));
         if (!ForeignSignature.isPossible(key)) {
-            throw new GeneralSecurityException("this " + key.getAlgorithm() + " key is too short or has another curve"
-                    + " (expected: RSA of 2048 bits or more, P-256, P-384, P-521 or Ed25519)");
+            throw new GeneralSecurityException("this " + key.getAlgorithm()
+                    + " key is too short or uses an unsupported curve (expected: RSA of 2048 bits or more, P-256,"
+                    + " P-384, P-521 or Ed25519)");
         }
         return key;
     }

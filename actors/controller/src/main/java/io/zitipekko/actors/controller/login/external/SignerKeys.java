@@ -176,7 +176,7 @@ final class SignerKeys {
         private synchronized @Nullable Void fetched(
                 @Nullable Map<String, PublicKey> fetched, @Nullable Throwable failure) {
             if (fetched == null) {
-                warn(failure == null ? new IOException("no answer") : BoundedWork.cause(failure));
+                warn(failure == null ? new IOException("no response") : BoundedWork.cause(failure));
             } else {
                 keys = fetched;
                 fetchedAt = clock.instant();
@@ -188,9 +188,9 @@ final class SignerKeys {
         private void warn(Throwable failure) {
             warning.because("external JWT signer '" + signer.name() + "' (" + signer.id() + "): no keys"
                     + (signer.jwksEndpoint() == null ? "" : " from " + signer.jwksEndpoint())
-                    + ", so that its tokens may be refused: "
+                    + ", so its tokens may be refused: "
                     + (failure instanceof TimeoutException
-                            ? "no whole answer in time"
+                            ? "no complete response in time"
                             : SystemRoots.explained(failure)));
         }
     }

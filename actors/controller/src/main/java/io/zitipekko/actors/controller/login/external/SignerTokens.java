@@ -116,7 +116,7 @@ public final class SignerTokens implements ExternalTokens {
     public CompletionStage<LoginCheck> logIn(List<String> bearers) {
         return judge(bearers).thenApply(judgements -> {
             ModelView view = model.view();
-            LoginCheck.Failed failed = new LoginCheck.Failed("no token of an external signer", TokenAnswer.MISSING);
+            LoginCheck.Failed failed = new LoginCheck.Failed("no token from an external JWT signer", TokenAnswer.MISSING);
             for (Judgement judgement : judgements) {
                 LoginCheck check = judgement instanceof Believed believed
                         ? admit(believed.token(), view)
@@ -140,7 +140,7 @@ public final class SignerTokens implements ExternalTokens {
         Optional<String> claim = ClaimSelector.text(token.claims(), signer.claimsProperty());
         if (claim.isEmpty()) {
             return new LoginCheck.Failed(
-                    "the token has no text at '" + signer.claimsProperty() + "'", TokenAnswer.INVALID);
+                    "the token has no string claim at '" + signer.claimsProperty() + "'", TokenAnswer.INVALID);
         }
         Optional<Identity> named = identity(signer, claim.get(), view);
         if (named.isEmpty()) {
@@ -160,7 +160,7 @@ public final class SignerTokens implements ExternalTokens {
                 .filter(policy -> policy.admits(signer.id()))
                 .isEmpty()) {
             return new LoginCheck.Failed(
-                    "the authentication policy of identity " + identity.id() + " admits no tokens of signer "
+                    "the authentication policy of identity " + identity.id() + " does not allow tokens from signer "
                             + signer.id(),
                     identity.id(),
                     authenticator,
@@ -229,7 +229,7 @@ public final class SignerTokens implements ExternalTokens {
             jwt = ForeignToken.parse(token);
             claims = jwt.claims();
         } catch (ParseException | IllegalArgumentException e) {
-            return unknown("not a readable signed token");
+            return unknown("not a valid signed JWT");
         }
         ModelView view = model.view();
         String issuer = claims.getIssuer();
@@ -238,14 +238,15 @@ public final class SignerTokens implements ExternalTokens {
                 : view.find(ExternalJwtSigners.TYPE, ExternalJwtSigners.BY_ISSUER, issuer)
                         .filter(ExternalJwtSigner::enabled);
         if (found.isEmpty()) {
-            return unknown("no enabled external signer has the issuer '" + PlainText.of(String.valueOf(issuer)) + "'");
+            return unknown("no enabled external JWT signer has the issuer '" + PlainText.of(String.valueOf(issuer))
+                    + "'");
         }
         ExternalJwtSigner signer = found.get();
         String kid = jwt.header().getKeyID();
         if (kid == null || kid.isEmpty() || isOfController(kid)) {
             return CompletableFuture.completedFuture(invalid(
                     signer,
-                    kid == null || kid.isEmpty() ? "a token without kid" : "a token with the key id of a controller"));
+                    kid == null || kid.isEmpty() ? "token has no kid" : "token has the key id of a controller"));
         }
         return keys.key(signer, kid, view).thenApply(key -> judge(jwt, claims, signer, key));
     }
@@ -264,17 +265,17 @@ public final class SignerTokens implements ExternalTokens {
             return invalid(signer, "signer " + signer.id() + " has no key '" + kid + "'");
         }
         if (!ForeignSignature.verifies(jwt, key.get())) {
-            return invalid(signer, "the signature is not by key '" + kid + "' of signer " + signer.id());
+            return invalid(signer, "the signature does not match key '" + kid + "' of signer " + signer.id());
         }
         if (!claims.getAudience().contains(signer.audience())) {
             return invalid(
                     signer,
-                    "a token for " + PlainText.of(claims.getAudience().toString()) + " (expected: for '"
+                    "token audience is " + PlainText.of(claims.getAudience().toString()) + " (expected: '"
                             + signer.audience() + "')");
         }
         Instant now = clock.instant();
         if (claims.getExpirationTime() == null) {
-            return invalid(signer, "a token without exp");
+            return invalid(signer, "token has no exp");
         }
         if (!claims.getExpirationTime().toInstant().isAfter(now)) {
             return new Refused(
@@ -286,7 +287,7 @@ public final class SignerTokens implements ExternalTokens {
                 && claims.getNotBeforeTime().toInstant().isAfter(now.plus(EARLY))) {
             return invalid(
                     signer,
-                    "the token is valid only from " + claims.getNotBeforeTime().toInstant());
+                    "the token is not valid before " + claims.getNotBeforeTime().toInstant());
         }
         return new Believed(new Verified(signer, claims));
     }

@@ -53,7 +53,7 @@ public final class PasswordAttempts {
     private final Model model;
     private final PasswordHashing passwords;
     private final InstantSource clock;
-    private final SerialPerKey<AuthenticatorId> turns = new SerialPerKey<>(WAITING, "checking of one user's passwords");
+    private final SerialPerKey<AuthenticatorId> turns = new SerialPerKey<>(WAITING, "password checking for one user");
     private final ConcurrentMap<AuthenticatorId, Integer> unwritten = new ConcurrentHashMap<>();
     private final LastWrongPasswords lastWrong = new LastWrongPasswords();
 
@@ -139,7 +139,7 @@ public final class PasswordAttempts {
                         unwritten.remove(id);
                         if (last) {
                             LOG.warn(
-                                    "identity {} used up its log-in attempts and was disabled",
+                                    "identity {} was locked out after too many failed login attempts",
                                     now.identity().id());
                         }
                         return done();
@@ -149,7 +149,7 @@ public final class PasswordAttempts {
                     }
                     unwritten.put(id, missing);
                     LOG.warn(
-                            "a wrong password of identity {} could not be counted in the model yet",
+                            "could not yet record a failed password attempt for identity {}",
                             now.identity().id(),
                             failure);
                     return done();

@@ -41,7 +41,7 @@ public final class PasswordLogin {
         if (authenticator.isEmpty()
                 || identity.isEmpty()
                 || !(authenticator.get().credential() instanceof Authenticator.Password)) {
-            return refuse(password, new LoginCheck.Failed("there is no user of that name"));
+            return refuse(password, new LoginCheck.Failed("no such user"));
         }
         if (identity.get().disabled(clock.instant())) {
             return refuse(
@@ -53,8 +53,8 @@ public final class PasswordLogin {
             return refuse(
                     password,
                     new LoginCheck.Failed(
-                            "the authentication policy of identity "
-                                    + identity.get().id() + " admits no passwords",
+                            "the authentication policy of identity " + identity.get().id()
+                                    + " does not allow password login",
                             authenticator.get()));
         }
         LoginCheck passed = new LoginCheck.Passed(
@@ -66,7 +66,7 @@ public final class PasswordLogin {
                         "wrong password for identity " + identity.get().id(), authenticator.get());
             case LOCKED_OUT ->
                 new LoginCheck.Failed(
-                        "identity " + identity.get().id() + " used up its log-in attempts", authenticator.get());
+                        "identity " + identity.get().id() + " has too many failed login attempts", authenticator.get());
         });
     }
 

@@ -27,8 +27,8 @@ public final class PasswordRules {
                 policy.map(known -> missing(known.updbComplexity(), password)).orElse(List.of());
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("a password without " + String.join(" and without ", missing)
-                        + ", which the authentication policy demands");
+                : Optional.of("the password lacks " + String.join(" and ", missing)
+                        + ", which the authentication policy requires");
     }
 
     private static List<String> missing(AuthPolicy.PasswordComplexity demanded, String password) {
@@ -39,10 +39,10 @@ public final class PasswordRules {
         if (demanded.mixedCase()
                 && (password.codePoints().noneMatch(Character::isUpperCase)
                         || password.codePoints().noneMatch(Character::isLowerCase))) {
-            missing.add("capital and small letters");
+            missing.add("mixed case");
         }
         if (demanded.specialChar() && password.codePoints().allMatch(Character::isLetterOrDigit)) {
-            missing.add("a character that is neither letter nor digit");
+            missing.add("a special character");
         }
         return missing;
     }

@@ -292,8 +292,8 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
         Mfa counted = mfa.withWrongCode(now);
         String notice = counted.pausedUntil() == null
                 ? null
-                : "identity " + mfa.identityId() + " gave " + counted.wrongCodes()
-                        + " wrong one-time passwords in a row: all codes are refused until " + counted.pausedUntil();
+                : "identity " + mfa.identityId() + " entered " + counted.wrongCodes()
+                        + " wrong TOTP codes in a row: all codes are refused until " + counted.pausedUntil();
         return new Verdict<>(null, List.of(new Change.Put<>(Mfas.TYPE, counted, mfa)), notice);
     }
 

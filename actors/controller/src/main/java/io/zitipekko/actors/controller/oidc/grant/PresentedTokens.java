@@ -83,17 +83,17 @@ final class PresentedTokens {
      */
     Identity owner(OidcClaims claims) {
         if (claims.end().filter(end -> !end.isAfter(clock.instant())).isPresent()) {
-            throw new OidcException(Code.INVALID_GRANT, "the certificate of the log-in has expired: log in again");
+            throw new OidcException(Code.INVALID_GRANT, "the certificate used to log in has expired: log in again");
         }
         ModelView view = model.view();
         Identity identity = view.get(Identities.TYPE, claims.identityId())
                 .filter(known -> !known.disabled(clock.instant()))
                 .orElseThrow(() ->
-                        new OidcException(Code.INVALID_GRANT, "the identity of the grant may not log in any more"));
+                        new OidcException(Code.INVALID_GRANT, "the identity of this grant may no longer log in"));
         if (!TokenLogins.admitted(view, identity, claims) || !TokenLogins.complete(view, identity, claims)) {
             throw new OidcException(
                     Code.INVALID_GRANT,
-                    "the identity's authentication policy does not permit this log-in any more: log in again");
+                    "the identity's authentication policy no longer allows this login: log in again");
         }
         return identity;
     }
@@ -127,7 +127,7 @@ final class PresentedTokens {
     private Instant revokedBefore(OidcClaims login) {
         Instant revoked = TokenSessions.right(login).revokedUntil(model.view());
         if (!revoked.isBefore(login.issuedAt())) {
-            throw new OidcException(Code.INVALID_GRANT, "the log-in was revoked: log in again");
+            throw new OidcException(Code.INVALID_GRANT, "the login was revoked: log in again");
         }
         return revoked;
     }

@@ -185,7 +185,8 @@ public final class RetiredTokens extends AbstractBehavior<RetiredTokens.Command>
         getContext()
                 .getLog()
                 .warn(
-                        "identity '{}' has {} log-ins with refreshed tokens: those until {} end, to save memory",
+                        "identity '{}' has {} logins with refreshed tokens: revoking those up to {} to"
+                                + " save memory",
                         id,
                         chains.size(),
                         until);

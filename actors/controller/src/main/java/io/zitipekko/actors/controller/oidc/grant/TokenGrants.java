@@ -196,7 +196,8 @@ public final class TokenGrants {
         if (subject == Kind.ACCESS && wanted == Kind.REFRESH) {
             // Otherwise an access token would give access for as long as its holder wants, even after its revocation.
             throw new OidcException(
-                    Code.INVALID_REQUEST, "an access token gives no refresh token: log in with scope offline_access");
+                    Code.INVALID_REQUEST, "an access token cannot be exchanged for a refresh token: log in with scope"
+                            + " offline_access");
         }
         return arrivals.of(by.token()).thenCompose(ready -> exchanged(client, by, subject, wanted));
     }
@@ -236,7 +237,7 @@ public final class TokenGrants {
 
     private static List<String> scopes(OidcClaims former, Shown by) {
         if (!former.scopes().containsAll(by.scopes())) {
-            throw new OidcException(Code.INVALID_SCOPE, "the token admits no more scopes than " + former.scopes());
+            throw new OidcException(Code.INVALID_SCOPE, "the token allows only the scopes " + former.scopes());
         }
         return by.scopes().isEmpty() ? former.scopes() : by.scopes();
     }

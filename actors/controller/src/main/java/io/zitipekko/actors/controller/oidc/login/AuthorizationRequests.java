@@ -160,7 +160,7 @@ public final class AuthorizationRequests {
                     texts(in),
                     texts(in));
         } catch (IOException e) {
-            throw new UncheckedIOException("this process has written a request, but cannot read it", e);
+            throw new UncheckedIOException("this process cannot read a request that it wrote", e);
         }
     }
 
@@ -211,6 +211,6 @@ public final class AuthorizationRequests {
     private static OidcException tooLong() {
         return new OidcException(
                 OidcException.Code.INVALID_REQUEST,
-                "the parameters of the request are too long (expected: at most " + LONGEST + " bytes together)");
+                "the request parameters are too long (expected: at most " + LONGEST + " bytes in total)");
     }
 }

@@ -102,7 +102,7 @@ public final class Logins {
     public CompletionStage<LoginStep> byPassword(
             AuthorizationRequest request, String username, String password, Accompanied by) {
         if (username.length() > LONGEST_USERNAME || password.length() > PasswordHashing.LONGEST) {
-            LoginCheck tooLong = new LoginCheck.Failed("user name or password is longer than any can be");
+            LoginCheck tooLong = new LoginCheck.Failed("username or password is too long");
             return admit(request, tooLong, Method.PASSWORD, TokenLogins.PASSWORD, by);
         }
         return passwords

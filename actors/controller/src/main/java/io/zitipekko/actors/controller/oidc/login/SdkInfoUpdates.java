@@ -74,7 +74,7 @@ final class SdkInfoUpdates {
                 .whenComplete((commit, failure) -> {
                     if (failure != null) {
                         // The next log-in sends the information again.
-                        LOG.debug("the information from the SDK of identity {} was not stored", identity.id(), failure);
+                        LOG.debug("could not store the SDK info of identity {}", identity.id(), failure);
                     }
                 });
     }

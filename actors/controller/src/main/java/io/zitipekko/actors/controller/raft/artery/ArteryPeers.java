@@ -96,7 +96,7 @@ public final class ArteryPeers {
         if (operation.isOfLeader()) {
             calledInVain = OptionalLong.of(System.nanoTime());
         }
-        return CompletableFuture.failedFuture(new IOException("this member's log is not running"));
+        return CompletableFuture.failedFuture(new IOException("this member's Raft log is not running"));
     }
 
     void handleWith(RaftPeerActor.Handler logHandler) {
@@ -207,7 +207,7 @@ public final class ArteryPeers {
             // A machine that is silent or out of reach has other exceptions. The message is in the system's language.
             return true;
         } catch (IOException cutOff) {
-            LOG.debug("{} does not answer: {}", address, cutOff.getMessage());
+            LOG.debug("{} is not responding: {}", address, cutOff.getMessage());
             return false;
         }
     }
@@ -230,7 +230,7 @@ public final class ArteryPeers {
         CompletableFuture.delayedExecutor(LONGEST_CONNECT_MILLIS, TimeUnit.MILLISECONDS, executor)
                 .execute(() -> {
                     if (!answer.isDone() && isRefused(address)) {
-                        answer.completeExceptionally(new ConnectException("nothing listens at " + address));
+                        answer.completeExceptionally(new ConnectException("nothing is listening at " + address));
                     }
                 });
         return answer;

@@ -83,7 +83,7 @@ final class ArteryRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
                             .thenApply(AbstractMessageLite::toByteArray);
                 case NEWEST_ENTRY -> done(newestEntry().toProto());
                 case INVITE, CHANGE_MEMBERS, DISMISS, LIST_REMOVED ->
-                    CompletableFuture.failedFuture(new IOException(operation + " is no request to the log"));
+                    CompletableFuture.failedFuture(new IOException(operation + " is not a Raft request"));
             };
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
@@ -108,7 +108,7 @@ final class ArteryRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
                 return newest;
             }
         }
-        throw new IOException("this member's log has no entry");
+        throw new IOException("this member's Raft log is empty");
     }
 
     private static CompletionStage<byte[]> done(MessageLite answer) {

@@ -25,6 +25,6 @@ final class OpenRequests {
     void ended(String nodeId) {
         open.getOrDefault(nodeId, Set.of())
                 .forEach(answer -> answer.completeExceptionally(
-                        new IOException("controller '" + nodeId + "' ended before it answered")));
+                        new IOException("controller '" + nodeId + "' exited before it responded")));
     }
 }

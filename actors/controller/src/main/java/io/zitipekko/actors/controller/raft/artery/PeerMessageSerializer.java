@@ -80,7 +80,7 @@ public final class PeerMessageSerializer extends SerializerWithStringManifest {
                 return form.getKey();
             }
         }
-        throw new IllegalArgumentException("no wire form for " + message.getClass());
+        throw new IllegalArgumentException("no wire format for " + message.getClass());
     }
 
     @Override
@@ -97,7 +97,7 @@ public final class PeerMessageSerializer extends SerializerWithStringManifest {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             return form(manifest).reading().read(in);
         } catch (IOException | IllegalArgumentException e) {
-            throw new NotSerializableException("message '" + manifest + "' of another controller: " + e.getMessage());
+            throw new NotSerializableException("message '" + manifest + "' from another controller: " + e.getMessage());
         }
     }
 
@@ -279,7 +279,7 @@ public final class PeerMessageSerializer extends SerializerWithStringManifest {
     private static byte[] readBytes(DataInputStream in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > in.available()) {
-            throw new IOException("text of " + length + " bytes (expected: 0 to " + in.available() + ")");
+            throw new IOException("string of " + length + " bytes (expected: 0 to " + in.available() + ")");
         }
         byte[] bytes = new byte[length];
         in.readFully(bytes);

@@ -57,8 +57,8 @@ final class WatchedEngine extends SSLEngine {
     public SSLEngineResult wrap(ByteBuffer[] from, int offset, int length, ByteBuffer to) throws SSLException {
         check();
         if (other != null && engine.getUseClientMode() && other.lost(provedAt)) {
-            LOG.debug("controller '{}' was silent: a connection to it is given up for a new one", peer.orElse(""));
-            throw new SSLException("controller '" + peer.orElse("") + "' was silent, so this connection is given up");
+            LOG.debug("controller '{}' is unresponsive: reconnecting", peer.orElse(""));
+            throw new SSLException("controller '" + peer.orElse("") + "' is unresponsive: closing this connection");
         }
         return engine.wrap(from, offset, length, to);
     }

@@ -105,7 +105,7 @@ public final class ModelCodec {
             }
             return entity;
         } catch (RuntimeException e) {
-            throw new IOException("stored form: nothing of " + type + ": " + e, e);
+            throw new IOException("stored data: not a valid " + type + ": " + e, e);
         }
     }
 
@@ -169,7 +169,7 @@ public final class ModelCodec {
 
     static DecidedChanges decodeSet(byte[] bytes) throws IOException {
         try (JsonParser in = MAPPER.getFactory().createParser(bytes)) {
-            expect(in.nextToken() == JsonToken.START_OBJECT, "a set of changes");
+            expect(in.nextToken() == JsonToken.START_OBJECT, "a change set");
             CallId call = new CallId(0, 0);
             Proposal.Author author = Proposal.Author.CONTROLLER;
             List<Change> changes = new ArrayList<>();
@@ -178,7 +178,7 @@ public final class ModelCodec {
                 in.nextToken();
                 if (field.equals("call")) {
                     long[] parts = in.readValueAs(long[].class);
-                    expect(parts.length == 2, "a call of two numbers");
+                    expect(parts.length == 2, "a call id of two numbers");
                     call = new CallId(parts[0], parts[1]);
                 } else if (field.equals("author")) {
                     author = in.readValueAs(Proposal.Author.class);
@@ -197,7 +197,7 @@ public final class ModelCodec {
         } catch (RuntimeException e) {
             // The constructors of records refuse invalid values. The bytes are then damaged or come from another
             // program.
-            throw new IOException("stored form: no set of changes: " + e, e);
+            throw new IOException("stored data: not a change set: " + e, e);
         }
     }
 
@@ -246,7 +246,7 @@ public final class ModelCodec {
         if (type != null && !delete && entity != null && hasId(entity)) {
             return put(type, entity, expected);
         }
-        throw new IOException("stored form: expected a change with a kind and an entity or id");
+        throw new IOException("stored data: expected a change with a kind and an entity or id");
     }
 
     private static <E extends Entity> Change put(EntityType<E> type, Entity entity, @Nullable Entity expected) {
@@ -263,13 +263,13 @@ public final class ModelCodec {
 
     static EntityType<?> kind(String name) throws IOException {
         return EntityTypes.named(name)
-                .orElseThrow(() -> new IOException("kind of entity '" + name
-                        + "' is unknown: it was written by a newer version of this software"));
+                .orElseThrow(() -> new IOException("unknown entity type '" + name
+                        + "': it was written by a newer version of this software"));
     }
 
     private static void expect(boolean met, String what) throws IOException {
         if (!met) {
-            throw new IOException("stored form: expected " + what);
+            throw new IOException("stored data: expected " + what);
         }
     }
 }

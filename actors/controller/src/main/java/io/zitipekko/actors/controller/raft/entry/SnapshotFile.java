@@ -97,11 +97,11 @@ public final class SnapshotFile {
         try (DataInputStream in =
                 new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES))) {
             if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-                throw new IOException("snapshot " + file + " is of another format or version");
+                throw new IOException("snapshot " + file + " has an unsupported format or version");
             }
             return readContent(in, file);
         } catch (EOFException e) {
-            throw new IOException("snapshot " + file + " is damaged: it ends too early", e);
+            throw new IOException("snapshot " + file + " is corrupt: it is truncated", e);
         }
     }
 
@@ -112,7 +112,7 @@ public final class SnapshotFile {
             in.readUTF();
             return in.readLong();
         } catch (EOFException e) {
-            throw new IOException("snapshot " + file + " is damaged: it ends too early", e);
+            throw new IOException("snapshot " + file + " is corrupt: it is truncated", e);
         }
     }
 
@@ -135,10 +135,10 @@ public final class SnapshotFile {
                 left -= read;
             }
             if (content < MAGIC.length || in.readLong() != checksum.getValue()) {
-                throw new IOException("snapshot " + file + " is damaged: its checksum does not match");
+                throw new IOException("snapshot " + file + " is corrupt: its checksum does not match");
             }
         } catch (EOFException e) {
-            throw new IOException("snapshot " + file + " is damaged: it ends too early", e);
+            throw new IOException("snapshot " + file + " is corrupt: it is truncated", e);
         }
     }
 
@@ -148,7 +148,7 @@ public final class SnapshotFile {
         List<CallLedger.Applied> calls = new ArrayList<>();
         int callCount = in.readInt();
         if (callCount < 0 || callCount > CallLedger.KEPT) {
-            throw new IOException("snapshot " + file + " is damaged: it lists " + callCount + " calls");
+            throw new IOException("snapshot " + file + " is corrupt: it lists " + callCount + " calls");
         }
         for (int i = 0; i < callCount; i++) {
             calls.add(new CallLedger.Applied(new CallId(in.readLong(), in.readLong()), in.readLong()));
@@ -174,7 +174,7 @@ public final class SnapshotFile {
             return new Replica.Image(ModelState.begin(timelineId).restored(index, facts), calls, checksum);
         } catch (RuntimeException e) {
             // Two entities have one id, or one lacks a field by which it is looked up.
-            throw new IOException("snapshot " + file + " is damaged: its entities make no model: " + e, e);
+            throw new IOException("snapshot " + file + " is corrupt: its entities do not form a valid model: " + e, e);
         }
     }
 
@@ -198,7 +198,7 @@ public final class SnapshotFile {
     private static byte[] readStored(EntityType<?> type, DataInputStream in, Path file) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > MAX_ENTITY) {
-            throw new IOException("snapshot " + file + " is damaged: an entity of " + length + " bytes");
+            throw new IOException("snapshot " + file + " is corrupt: an entity of " + length + " bytes");
         }
         byte[] bytes = in.readNBytes(length);
         if (bytes.length < length) {

@@ -41,8 +41,8 @@ public final class DiskSpace {
     static Optional<RaftLogException> shortage(Path folder, long total, long free) {
         return total <= 0 || free >= NEEDED
                 ? Optional.empty()
-                : Optional.of(new RaftLogException("the disk of data folder '" + folder + "' has only " + (free >> 20)
-                        + " MB left (needed: " + (ENOUGH >> 20) + " MB): free space, then start this controller again."
-                        + " Nothing that was acknowledged is lost"));
+                : Optional.of(new RaftLogException("low disk space: data folder '" + folder + "' has only "
+                        + (free >> 20) + " MB left (needed: " + (ENOUGH >> 20)
+                        + " MB): free up space, then restart this controller. No acknowledged change is lost"));
     }
 }

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 public final class LogTail {
     /** The way out of a damaged folder. One of several controllers must not go back to older data. */
     public static final String REMEDY =
-            "If this is the only controller, restore its data folder from a backup; if it has"
-                    + " others, remove it there, empty the folder, and add it again";
+            "If this controller is standalone, restore its data folder from a backup; if it is in a"
+                    + " cluster, remove it from the cluster, empty the folder, and add it again";
 
     private static final Logger LOG = LoggerFactory.getLogger(LogTail.class);
     private static final int HEADER_BYTES = 8;
@@ -47,7 +47,7 @@ public final class LogTail {
                 repairSegment(segment);
             }
         } catch (IOException e) {
-            throw new RaftLogException("model log '" + segments + "' cannot be read (" + e + "): check the disk", e);
+            throw new RaftLogException("Raft log '" + segments + "' cannot be read (" + e + "): check the disk", e);
         }
     }
 
@@ -118,7 +118,7 @@ public final class LogTail {
 
     private static void removeTail(Path segment, byte[] bytes, int at) throws IOException {
         if (!cutOff(bytes, at)) {
-            throw new RaftLogException("model log '" + segment + "' is damaged at byte " + at
+            throw new RaftLogException("Raft log '" + segment + "' is corrupt at byte " + at
                     + ": this record was once complete, so it may have been acknowledged. Nothing was changed. "
                     + REMEDY);
         }
@@ -127,8 +127,9 @@ public final class LogTail {
             channel.force(true);
         }
         LOG.warn(
-                "model log '{}': the last write was cut off when this node was killed; removed its {} bytes from byte"
-                        + " {} on. It was never acknowledged, nothing that was acknowledged is lost.",
+                "Raft log '{}': the last write was incomplete when this node was killed; truncated {}"
+                        + " bytes at offset {}. That write was never acknowledged, so no acknowledged change is"
+                        + " lost.",
                 segment,
                 lastWritten(bytes) - at,
                 at);

@@ -51,8 +51,8 @@ final class NetworkMarker {
         } catch (NoSuchFileException e) {
             if (Files.exists(folder.resolve("raft"))) {
                 throw new RaftLogException("data folder '" + folder
-                        + "' holds a log but no file 'network' that names its network and node: "
-                        + "restore that file, or choose another path");
+                        + "' has a Raft log but no 'network' file that identifies its network and node: restore"
+                        + " that file, or choose another path");
             }
             values.setProperty(NODE, nodeId);
             if (!trustDomain.isEmpty()) {
@@ -63,8 +63,7 @@ final class NetworkMarker {
         marker.requireSame(NODE, nodeId);
         if (values.getProperty(REMOVED) != null) {
             throw new RaftLogException("controller '" + nodeId
-                    + "' was removed from the controllers of its network: to add it again, empty the data folder '"
-                    + folder + "' first");
+                    + "' was removed from the cluster: to add it again, empty the data folder '" + folder + "' first");
         }
         if (!trustDomain.isEmpty()) {
             // Folders of the first release do not name it.
@@ -199,7 +198,7 @@ final class NetworkMarker {
 
     /** Whoever chose an empty folder after a renewal would have an empty network. */
     private static String renewal(String name) {
-        return "if this controller has a new certificate, issue it again with " + name
+        return "if this controller has a new certificate, reissue it with " + name
                 + "; otherwise choose the controller's own folder";
     }
 

@@ -121,8 +121,8 @@ public final class StoreFolder implements AutoCloseable {
             throw new RaftLogException("data folder '" + folder + "' is not a folder: choose another path", e);
         } catch (IOException e) {
             throw new RaftLogException(
-                    "data folder '" + folder + "' cannot be made (" + describe(e)
-                            + "): make it writable, or choose another path",
+                    "data folder '" + folder + "' cannot be created (" + describe(e)
+                            + "): check its permissions, or choose another path",
                     e);
         }
     }
@@ -162,7 +162,7 @@ public final class StoreFolder implements AutoCloseable {
                         real);
             }
         } catch (IOException e) {
-            LOG.warn("cannot check who may read the data folder {}: {}", real, describe(e));
+            LOG.warn("cannot check the permissions of data folder {}: {}", real, describe(e));
         }
     }
 
@@ -237,7 +237,7 @@ public final class StoreFolder implements AutoCloseable {
     }
 
     public UUID requireLogId() {
-        return logId().orElseThrow(() -> new IllegalStateException("data folder '" + folder + "' holds no log"));
+        return logId().orElseThrow(() -> new IllegalStateException("data folder '" + folder + "' has no Raft log"));
     }
 
     /** Marks this new folder as that of the log {@code logId}. */

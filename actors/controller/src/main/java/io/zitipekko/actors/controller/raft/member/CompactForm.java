@@ -23,7 +23,7 @@ final class CompactForm {
             return MAPPER.writeValueAsBytes(message);
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "no wire form for " + message.getClass().getName(), e);
+                    "no wire format for " + message.getClass().getName(), e);
         }
     }
 

@@ -210,7 +210,7 @@ public final class ControllersActor extends AbstractBehavior<ControllersActor.Co
             cluster.ended(checked.other());
             getContext()
                     .getLog()
-                    .info("controller '{}' has ended", checked.other().nodeId());
+                    .info("controller '{}' has exited", checked.other().nodeId());
         }
         return this;
     }

@@ -35,7 +35,7 @@ public final class LastHeard {
                         .thenApply(LastHeard::read)
                         .completeOnTimeout(0L, LIMIT.toMillis(), TimeUnit.MILLISECONDS)
                         .exceptionally(fault -> {
-                            LOG.debug("{} did not say when it heard this controller", address, fault);
+                            LOG.debug("{} did not report when it last heard from this controller", address, fault);
                             return 0L;
                         }))
                 .toList();

@@ -305,7 +305,7 @@ public final class MemberCluster implements ControllerCluster, AutoCloseable {
     /** Tells the listeners that a controller can be reached anew. */
     void reached(OtherController other) {
         if (!other.reachable()) {
-            LOG.info("controller '{}' can be reached", other.nodeId());
+            LOG.info("controller '{}' is reachable", other.nodeId());
         }
         other.progress().restart();
         reachability.tell(other.nodeId(), other::reached);
@@ -337,7 +337,7 @@ public final class MemberCluster implements ControllerCluster, AutoCloseable {
         for (String member : members) {
             OtherController other = other(member);
             if (other.lost()) {
-                LOG.warn("controller '{}' is out of reach", member);
+                LOG.warn("controller '{}' is unreachable", member);
             }
             boolean unheard = other.cutOff() && silent.silent(member);
             other.beat((stream, sent) -> send(
@@ -368,8 +368,9 @@ public final class MemberCluster implements ControllerCluster, AutoCloseable {
         if (!differs && here.isPresent() && here.getAsLong() != newest.checksum()) {
             differs = true;
             LOG.error(
-                    "the model of this controller differs from the leader's at change {}: stop this controller, remove it"
-                            + " from the others, empty its data folder and add it again",
+                    "model divergence: this controller's model differs from the leader's at index {}:"
+                            + " stop this controller, remove it from the cluster, empty its data folder and add it"
+                            + " again",
                     newest.index());
         }
     }

@@ -127,7 +127,7 @@ final class Membership {
                 case CHANGE_MEMBERS ->
                     change(CompactForm.read(Change.class, body))
                             .handle((done, fault) -> CompactForm.write(answer(fault)));
-                default -> throw new IOException(operation + " is no request about members");
+                default -> throw new IOException(operation + " is not a membership request");
             };
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
@@ -208,7 +208,7 @@ final class Membership {
     private CompletableFuture<Void> anotherLeads(String nodeId) {
         return until(
                         () -> log.leader().filter(id -> !id.equals(nodeId)).isPresent(),
-                        () -> new ModelException(ModelException.Kind.NO_LEADER, "no other controller leads: try again"))
+                        () -> new ModelException(ModelException.Kind.NO_LEADER, "no other controller is the leader: try again"))
                 .toCompletableFuture();
     }
 
@@ -220,7 +220,7 @@ final class Membership {
     private CompletionStage<Void> atLeader(Change change) {
         Supplier<ModelException> late = () -> new ModelException(
                 ModelException.Kind.NO_LEADER,
-                "no controller leads at the moment, " + ModelException.UNTOUCHED + ": try again");
+                "no Raft leader at the moment, " + ModelException.UNTOUCHED + ": try again");
         return until(() -> cluster.leads() || runningLeader().isPresent(), late, ELECTION)
                 .thenCompose(ready -> cluster.leads()
                         ? change(change)
@@ -251,8 +251,8 @@ final class Membership {
                     if (fault != null) {
                         throw new ModelException(
                                 ModelException.Kind.NO_LEADER,
-                                "the leading controller gave no answer (" + Explanation.of(fault)
-                                        + "): the change may or may not have happened");
+                                "the leader did not respond (" + Explanation.of(fault)
+                                        + "): the change may or may not have been applied");
                     }
                     Answer answer = read(body);
                     if (answer.refusal() != null) {
@@ -266,7 +266,7 @@ final class Membership {
         try {
             return CompactForm.read(Answer.class, body);
         } catch (IOException e) {
-            return new Answer(ModelException.Kind.INVALID, "unreadable answer of the leading controller: " + e);
+            return new Answer(ModelException.Kind.INVALID, "unreadable response from the leader: " + e);
         }
     }
 
@@ -279,12 +279,12 @@ final class Membership {
             return changeHere(change);
         }
         if (log.leader().filter(cluster.self()::equals).isEmpty()) {
-            return refuse(ModelException.Kind.NO_LEADER, "another controller leads now: try again");
+            return refuse(ModelException.Kind.NO_LEADER, "the leader has changed: try again");
         }
         // A new leader first applies the entries of earlier ones.
         return until(
                         cluster::leads,
-                        () -> new ModelException(ModelException.Kind.NO_LEADER, "no controller leads: try again"))
+                        () -> new ModelException(ModelException.Kind.NO_LEADER, "no Raft leader: try again"))
                 .thenCompose(ready -> changeHere(change));
     }
 
@@ -311,8 +311,8 @@ final class Membership {
                     ? running.done().copy()
                     : refuse(
                             ModelException.Kind.NOT_UNIQUE,
-                            "controller '" + nodeId + "' is being added already, " + vote(running.voter())
-                                    + ": try again when it is a member");
+                            "controller '" + nodeId + "' is already being added " + vote(running.voter())
+                                    + ": try again once it is a member");
         }
         CompletableFuture.completedStage(change).thenCompose(this::join).whenComplete((done, failure) -> {
             adding.remove(nodeId);
@@ -329,7 +329,7 @@ final class Membership {
     }
 
     private static String vote(boolean voter) {
-        return voter ? "with a vote" : "without a vote";
+        return voter ? "as a voter" : "as a non-voter";
     }
 
     private CompletionStage<Void> join(Change change) {
@@ -343,7 +343,7 @@ final class Membership {
         if (present.isPresent() && present.get().voter()) {
             return refuse(
                     ModelException.Kind.NOT_UNIQUE,
-                    "controller '" + nodeId + "' is a member with a vote already: remove it before you add it "
+                    "controller '" + nodeId + "' is already a voting member: remove it before you add it "
                             + vote(false));
         }
         Member added;
@@ -364,8 +364,8 @@ final class Membership {
                             () -> new ModelException(
                                     ModelException.Kind.INVALID,
                                     "controller '" + nodeId
-                                            + "' is a member now, but does not have the whole log after "
-                                            + CATCH_UP.toSeconds() + " s: see its log"));
+                                            + "' is now a member, but has not caught up with the Raft log after "
+                                            + CATCH_UP.toSeconds() + " s: check its logs"));
                 })
                 .thenRun(() -> LOG.info("controller '{}' at {} was added", nodeId, added.address()));
     }
@@ -377,8 +377,8 @@ final class Membership {
                 () -> new ModelException(
                         ModelException.Kind.INVALID,
                         "controller '" + nodeId
-                                + "' is a member already, but has no data or cannot be reached: if its"
-                                + " data folder is empty, remove it first"),
+                                + "' is already a member, but has no data or is unreachable: if its data folder is"
+                                + " empty, remove it first"),
                 REPORTS);
     }
 
@@ -418,14 +418,14 @@ final class Membership {
         }
         if (present.get().voter() && othersThan(nodeId).noneMatch(Member::voter)) {
             return refuse(
-                    ModelException.Kind.INVALID, "'" + nodeId + "' is the last controller with a vote: it must stay");
+                    ModelException.Kind.INVALID, "'" + nodeId + "' is the last voting member and cannot be removed");
         }
         if (nodeId.equals(cluster.self())) {
             // Soon after a start, this controller may not have heard the others yet.
             return until(
                             () -> best().isPresent(),
                             () -> new ModelException(
-                                    ModelException.Kind.INVALID, "no other controller with a vote is in reach"))
+                                    ModelException.Kind.INVALID, "no other voting member is reachable"))
                     .thenCompose(done -> transferHere("", HAND_OVER))
                     .thenCompose(done -> anotherLeads(nodeId))
                     .thenCompose(done -> atLeader(change));
@@ -443,7 +443,7 @@ final class Membership {
     /** Tells a removed controller, which must happen before it is refused. One that is out of reach asks later. */
     private CompletionStage<?> dismiss(String nodeId) {
         return peers.ask(nodeId, RaftOperation.DISMISS, new byte[0]).exceptionally(fault -> {
-            LOG.debug("controller '{}' was not told of its removal", nodeId, fault);
+            LOG.debug("could not notify controller '{}' of its removal", nodeId, fault);
             return new byte[0];
         });
     }
@@ -452,7 +452,7 @@ final class Membership {
     private static CompletionStage<Void> logged(String nodeId, CompletionStage<Void> refusal) {
         return refusal.exceptionally(failure -> {
             LOG.warn(
-                    "the certificate of the removed controller '{}' is not refused yet ({}): the leader tries again",
+                    "the certificate of removed controller '{}' is not blocked yet ({}): the leader will retry",
                     nodeId,
                     Explanation.of(failure));
             return null;
@@ -462,10 +462,10 @@ final class Membership {
     private CompletionStage<Void> transferHere(String nodeId, Duration limit) {
         Optional<String> next = nodeId.isEmpty() ? best() : Optional.of(nodeId);
         if (next.isEmpty()) {
-            return refuse(ModelException.Kind.INVALID, "no other controller with a vote is in reach");
+            return refuse(ModelException.Kind.INVALID, "no other voting member is reachable");
         }
         if (member(next.get()).filter(Member::voter).isEmpty()) {
-            return refuse(ModelException.Kind.INVALID, "'" + next.get() + "' is not a member with a vote");
+            return refuse(ModelException.Kind.INVALID, "'" + next.get() + "' is not a voting member");
         }
         return log.handOver(next.get(), limit);
     }
@@ -513,7 +513,7 @@ final class Membership {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.info("leadership was not handed over ({}): the others elect", Explanation.of(e));
+            LOG.info("leadership transfer failed ({}): the other members will hold an election", Explanation.of(e));
         }
     }
 

@@ -48,15 +48,15 @@ final class Progress {
         if (tell && !told && behind.compareTo(LONG) >= 0) {
             told = true;
             LOG.warn(
-                    "{} has been behind the leader for {} s: it has change {} of {}. Check its load, its disk and its"
-                            + " connection",
+                    "{} has lagged behind the leader for {} s: it is at index {} of {}. Check its load,"
+                            + " disk and network",
                     member,
                     behind.toSeconds(),
                     index,
                     leaderIndex);
         } else if (told && behind.isZero()) {
             told = false;
-            LOG.info("{} follows the leader again", member);
+            LOG.info("{} has caught up with the leader", member);
         }
     }
 }

@@ -76,7 +76,7 @@ final class ReadmissionDetector {
                 if (fault == null) {
                     compare(refused, body);
                 } else {
-                    LOG.debug("{} did not say which controllers it refuses", address, fault);
+                    LOG.debug("{} did not report its list of removed controllers", address, fault);
                 }
             });
         }
@@ -96,7 +96,7 @@ final class ReadmissionDetector {
                         && !answer.names().contains(removed.entry().id().value()))
                 .map(RemovedMembers.Removal::entry)
                 .forEach(removed -> {
-                    LOG.info("controller '{}' was added again while this one was away", removed.id());
+                    LOG.info("controller '{}' was re-added while this controller was offline", removed.id());
                     former.addedAgain(removed);
                 });
     }

@@ -36,7 +36,7 @@ final class Receivers {
         Receiver<?> other = byName.putIfAbsent(name(type), new Receiver<>(type, action));
         if (other != null) {
             throw new IllegalStateException(
-                    "messages '" + name(type) + "' have a receiver already, for " + other.type());
+                    "messages '" + name(type) + "' already have a receiver, for " + other.type());
         }
     }
 
@@ -49,7 +49,7 @@ final class Receivers {
         try {
             receiver.accept(from, body);
         } catch (IOException | RuntimeException e) {
-            LOG.error("message '{}' of controller '{}' cannot be handled", type, from, e);
+            LOG.error("message '{}' from controller '{}' cannot be handled", type, from, e);
         }
         return true;
     }

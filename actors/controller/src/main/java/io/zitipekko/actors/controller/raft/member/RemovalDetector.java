@@ -74,7 +74,7 @@ final class RemovalDetector {
                         .orTimeout(ANSWER.toSeconds(), TimeUnit.SECONDS)
                         .thenApply(answer -> {
                             if (answer.address().containsKey(self)) {
-                                throw new IllegalStateException("this controller itself, by another name");
+                                throw new IllegalStateException("this controller itself, under another name");
                             }
                             found.accept(answer.address());
                             return answer.removed();

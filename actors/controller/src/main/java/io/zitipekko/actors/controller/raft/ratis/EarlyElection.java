@@ -67,7 +67,7 @@ final class EarlyElection implements AutoCloseable {
                         looking = false;
                         if (fault != null) {
                             // The log's own time-out follows within a second or two.
-                            LOG.debug("no early election after the end of '{}'", leader, fault);
+                            LOG.debug("could not start an early election after '{}' exited", leader, fault);
                         }
                     });
         });
@@ -137,7 +137,7 @@ final class EarlyElection implements AutoCloseable {
 
     /** Asks this member as the leader does when it hands over. The log refuses when it has heard of another leader since. */
     private CompletableFuture<?> elect(String leader, TermIndex own) {
-        LOG.info("the process of controller '{}', which led, has ended: calling an election", leader);
+        LOG.info("leader '{}' has exited: starting an election", leader);
         StartLeaderElectionRequestProto request = StartLeaderElectionRequestProto.newBuilder()
                 .setServerRequest(RaftRpcRequestProto.newBuilder()
                         .setRequestorId(RaftPeerId.valueOf(leader).toByteString())

@@ -138,8 +138,9 @@ final class ModelStateMachine extends BaseStateMachine {
         } catch (IOException | RuntimeException e) {
             // Ratis stops this member without telling anybody.
             listener.failed(new RaftLogException(
-                    "the model that the leader sent cannot be loaded (" + RaftLogException.reason(e)
-                            + "): this controller stops taking part; see whether its version is older than the others'",
+                    "cannot load the snapshot from the leader (" + RaftLogException.reason(e)
+                            + "): this controller stops participating in the cluster; check whether it runs an"
+                            + " older version than the other members",
                     e));
             throw e;
         }
@@ -147,7 +148,7 @@ final class ModelStateMachine extends BaseStateMachine {
         try {
             rests().deleteGivenUp(Instant.now());
         } catch (IOException e) {
-            LOG.warn("rests of older snapshots could not be deleted: {}", Explanation.of(e));
+            LOG.warn("could not delete partial snapshots: {}", Explanation.of(e));
         }
     }
 
@@ -164,7 +165,7 @@ final class ModelStateMachine extends BaseStateMachine {
         try {
             rests().sync();
         } catch (IOException e) {
-            throw new UncheckedIOException("the snapshot of the leader cannot be written", e);
+            throw new UncheckedIOException("the leader's snapshot cannot be written", e);
         }
         if (getLifeCycleState() == LifeCycle.State.RUNNING) {
             getLifeCycle().transition(LifeCycle.State.PAUSING);
@@ -201,8 +202,9 @@ final class ModelStateMachine extends BaseStateMachine {
             bytesSince += bytes.length;
         } catch (IOException | RuntimeException e) {
             RaftLogException reason = new RaftLogException(
-                    "model log entry " + entry.getIndex() + " cannot be applied (" + RaftLogException.reason(e)
-                            + "): this controller stops taking part; see whether its version is older than the others'",
+                    "Raft log entry " + entry.getIndex() + " cannot be applied (" + RaftLogException.reason(e)
+                            + "): this controller stops participating in the cluster; check whether it runs an"
+                            + " older version than the other members",
                     e);
             listener.failed(reason);
             throw reason;
@@ -263,7 +265,8 @@ final class ModelStateMachine extends BaseStateMachine {
             // No data is lost, because the log stays until a snapshot replaces it. The next attempt follows after the
             // same amount of new data.
             LOG.warn(
-                    "model snapshot at index {} could not be written ({}): the log grows until one can",
+                    "could not write the Raft snapshot at index {} ({}): the Raft log will grow until a"
+                            + " snapshot succeeds",
                     at.getIndex(),
                     e.toString());
         } finally {
@@ -337,9 +340,9 @@ final class ModelStateMachine extends BaseStateMachine {
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto failedEntry) {
         listener.failed(new RaftLogException(
-                "model log cannot be written (" + RaftLogException.reason(cause)
-                        + "): free space on its disk or repair the disk, then start this controller again. Nothing"
-                        + " that was acknowledged is lost",
+                "Raft log cannot be written (" + RaftLogException.reason(cause)
+                        + "): free up disk space or repair the disk, then restart this controller. No acknowledged"
+                        + " change is lost",
                 cause));
     }
 

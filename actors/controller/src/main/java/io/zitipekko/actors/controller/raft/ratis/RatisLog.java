@@ -145,7 +145,7 @@ public final class RatisLog implements ReplicatedLog {
             RaftLogException reason = e instanceof RaftLogException known
                     ? known
                     : new RaftLogException(
-                            "model log in '" + folder.path() + "' cannot be started (" + RaftLogException.reason(e)
+                            "Raft log in '" + folder.path() + "' cannot be started (" + RaftLogException.reason(e)
                                     + "): nothing was changed. Check its disk. " + LogTail.REMEDY,
                             e);
             stateMachine.closing();
@@ -162,19 +162,19 @@ public final class RatisLog implements ReplicatedLog {
             rests.restore();
         } catch (IOException e) {
             throw new RaftLogException(
-                    "the snapshots in '" + log + "' cannot get their name 'sm' again (" + Explanation.of(e)
-                            + "): give this user write access there, then start this controller again",
+                    "cannot rename the snapshot folder in '" + log + "' back to 'sm' (" + Explanation.of(e)
+                            + "): give this user write access there, then restart this controller",
                     e);
         }
         try {
             rests.addChecksum();
         } catch (IOException e) {
-            LOG.warn("the newest snapshot in '{}' is not used: {}", log, Explanation.of(e));
+            LOG.warn("ignoring the latest snapshot in '{}': {}", log, Explanation.of(e));
         }
         try {
             rests.delete();
         } catch (IOException e) {
-            LOG.warn("rests of snapshots in '{}' cannot be deleted, and take room: {}", log, Explanation.of(e));
+            LOG.warn("cannot delete partial snapshots in '{}', which take up disk space: {}", log, Explanation.of(e));
         }
     }
 
@@ -187,11 +187,11 @@ public final class RatisLog implements ReplicatedLog {
         if (folder.origin() == LogOrigin.BEGUN_HERE
                 && !settings.alone()
                 && StoredLog.read(folder.segments()).members().isEmpty()) {
-            throw new RaftLogException("the list of controllers in '" + folder.path()
-                    + "' is lost, as by a full disk: if this is the only controller of its network, run '"
+            throw new RaftLogException("the cluster membership in '" + folder.path()
+                    + "' was lost, for example to a full disk: if this controller is standalone, run '"
                     + ProgramName.typed()
-                    + " ops cluster recover' with its file; otherwise remove it from the others, empty its data folder, and"
-                    + " add it again");
+                    + " ops cluster recover' with its config file; otherwise remove it from the cluster, empty its"
+                    + " data folder, and add it again");
         }
         members.delete();
     }
@@ -232,7 +232,7 @@ public final class RatisLog implements ReplicatedLog {
             return server.submitClientRequestAsync(request).thenApply(RatisLog::outcome);
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(
-                    new RaftLogException("model log takes no entry: " + RaftLogException.reason(e), e));
+                    new RaftLogException("cannot append to the Raft log: " + RaftLogException.reason(e), e));
         }
     }
 
@@ -354,28 +354,29 @@ public final class RatisLog implements ReplicatedLog {
 
     private static ModelException refusal(@Nullable Throwable reason) {
         if (reason instanceof NotLeaderException || reason instanceof LeaderNotReadyException) {
-            return new ModelException(ModelException.Kind.NO_LEADER, "another controller leads now: try again");
+            return new ModelException(ModelException.Kind.NO_LEADER, "the leader has changed: try again");
         }
         if (reason instanceof ReconfigurationInProgressException) {
             return new ModelException(
                     ModelException.Kind.CONFLICT,
-                    "another change of the controllers is under way: try again in a moment");
+                    "another membership change is in progress: retry shortly");
         }
         if (reason instanceof ReconfigurationTimeoutException) {
             return new ModelException(
                     ModelException.Kind.INVALID,
-                    "the new controller did not follow in time: check its log, and whether the controllers reach each"
-                            + " other's cluster ports");
+                    "the new controller did not catch up in time: check its logs, and that the"
+                            + " controllers can reach each other's cluster ports");
         }
         if (reason instanceof SetConfigurationException
                 && Explanation.of(reason).contains("is different than the request")) {
             // Ratis gives the same exception for other reasons.
             return new ModelException(
-                    ModelException.Kind.CONFLICT, "another change of the controllers came first: try again");
+                    ModelException.Kind.CONFLICT, "a concurrent membership change was applied first: try again");
         }
         return new ModelException(
                 ModelException.Kind.INVALID,
-                "the model log refused: " + (reason == null ? "no reason given" : RaftLogException.reason(reason)));
+                "the Raft log refused the request: "
+                        + (reason == null ? "no reason given" : RaftLogException.reason(reason)));
     }
 
     @Override
@@ -431,7 +432,7 @@ public final class RatisLog implements ReplicatedLog {
         try {
             server.close();
         } catch (IOException e) {
-            throw new RaftLogException("model log did not close cleanly: " + RaftLogException.reason(e), e);
+            throw new RaftLogException("Raft log did not close cleanly: " + RaftLogException.reason(e), e);
         }
     }
 }

@@ -45,17 +45,18 @@ final class ReturningMember {
         if (heard > log.change()) {
             throw old(
                     folder,
-                    "ends at change " + log.change() + ", but controller '" + settings.nodeId()
-                            + "' already had change " + heard);
+                    "stops at index " + log.change() + ", but controller '" + settings.nodeId()
+                            + "' had already reached index " + heard);
         }
     }
 
     private static RaftLogException old(StoreFolder folder, String fault) {
         return new RaftLogException("data folder '" + folder.path() + "' " + fault
-                + ", and the network has other controllers: with old data here, it could lose changes. If another machine"
-                + " has this controller's name now, leave this one off. Otherwise remove this controller from the others,"
-                + " empty the folder, and add it again. To take the whole network back to a backup, stop all controllers and"
-                + " run '" + ProgramName.typed() + " ops cluster recover' first");
+                + ", and this controller is part of an HA cluster: starting it with stale data could lose changes."
+                + " If another machine now has this controller's name, leave this one off. Otherwise remove this"
+                + " controller from the cluster, empty the folder, and add it again. To restore the whole cluster"
+                + " from a backup, stop all controllers and run '" + ProgramName.typed()
+                + " ops cluster recover' first");
     }
 
     /** Newest addresses of the other members. */

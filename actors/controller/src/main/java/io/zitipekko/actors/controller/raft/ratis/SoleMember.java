@@ -40,7 +40,8 @@ public final class SoleMember {
             folder.inUse();
         } catch (IOException e) {
             throw new RaftLogException(
-                    "the log in '" + dataDir + "' cannot be changed: " + Explanation.of(e) + "; nothing was changed",
+                    "the Raft log in '" + dataDir + "' cannot be modified: " + Explanation.of(e)
+                            + "; nothing was changed",
                     e);
         }
     }
@@ -65,7 +66,7 @@ public final class SoleMember {
             StoredLog log = StoredLog.read(folder.segments());
             return new End(log.term(), log.change(), writtenAt(folder.segments()));
         } catch (IOException e) {
-            throw new RaftLogException("the log in '" + dataDir + "' cannot be read: " + Explanation.of(e), e);
+            throw new RaftLogException("the Raft log in '" + dataDir + "' cannot be read: " + Explanation.of(e), e);
         }
     }
 
@@ -85,7 +86,7 @@ public final class SoleMember {
         StoreFolder folder = StoreFolder.open(dataDir, trustDomain, nodeId);
         if (folder.logId().isEmpty()) {
             folder.close();
-            throw new RaftLogException("data folder '" + dataDir + "' holds no log: there is nothing to recover");
+            throw new RaftLogException("data folder '" + dataDir + "' has no Raft log: there is nothing to recover");
         }
         return folder;
     }

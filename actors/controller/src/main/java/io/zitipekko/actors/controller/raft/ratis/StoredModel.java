@@ -48,8 +48,8 @@ public final class StoredModel {
             return replica.state();
         } catch (IOException | UncheckedIOException e) {
             throw new RaftLogException(
-                    "the log in '" + dataDir + "' cannot be read: " + Explanation.of(e)
-                            + ". If its controller runs, make a backup, and read that",
+                    "the Raft log in '" + dataDir + "' cannot be read: " + Explanation.of(e)
+                            + ". If its controller is running, make a backup and read that instead",
                     e);
         }
     }
@@ -65,8 +65,8 @@ public final class StoredModel {
             }
         }
         if (logs.size() != 1) {
-            throw new RaftLogException("'" + dataDir + "' is no data folder of a controller: it has " + logs.size()
-                    + " logs (expected: 1)");
+            throw new RaftLogException("'" + dataDir + "' is not a controller's data folder: it has " + logs.size()
+                    + " Raft logs (expected: 1)");
         }
         return logs.get(0);
     }

@@ -34,8 +34,8 @@ final class VoteFile {
         long term = folder.newTerm(StoredLog.read(folder.segments()).term());
         DurableFile.replace(file, (TERM + "=" + term + "\n" + VOTE + "=\n").getBytes(StandardCharsets.ISO_8859_1));
         LOG.warn(
-                "'{}' was damaged, as by an election while the disk was full: this controller takes part again from"
-                        + " term {} on. No change is lost.",
+                "'{}' was corrupt, for example after an election on a full disk: this controller rejoins"
+                        + " elections from term {}. No change is lost.",
                 file,
                 term);
     }

@@ -71,7 +71,7 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
     private DialDecision judge(String apiSessionToken, String serviceSessionToken, PolicyType type, RouterId router) {
         Optional<AuthenticatedSession> apiSession = owner(apiSessionToken);
         if (apiSession.isEmpty()) {
-            return denied(Parties.UNKNOWN, Refusal.INVALID_API_SESSION, "the API session is unknown or over");
+            return denied(Parties.UNKNOWN, Refusal.INVALID_API_SESSION, "the API session is unknown or expired");
         }
         AuthenticatedSession owner = apiSession.get();
         ServiceSessionClaims claims;
@@ -86,12 +86,12 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         Parties parties = Parties.of(owner.identity().id(), claims.serviceId().value());
         ModelView view = model.view();
         if (owner.access().isEmpty() && !ApiSessionValidity.carries(view, owner.session())) {
-            return denied(parties, Refusal.INVALID_API_SESSION, "the API session lacks a one-time password");
+            return denied(parties, Refusal.INVALID_API_SESSION, "the API session has not completed MFA");
         }
         Optional<Session> session = NamedSession.of(view, owner, claims);
         if (session.isEmpty()) {
             return denied(
-                    parties, Refusal.INVALID_SESSION, "the service session is over, or is not of this API session");
+                    parties, Refusal.INVALID_SESSION, "the service session is no longer valid, or belongs to another API session");
         }
         if (session.get().type() != type) {
             return denied(
@@ -178,11 +178,11 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         if (!enabled
                 || allowed.right() instanceof StoredAccess stored
                         && apiSessions.find(stored.apiSessionId()).isEmpty()) {
-            return denied(allowed.parties(), Refusal.INVALID_API_SESSION, "the API session is over");
+            return denied(allowed.parties(), Refusal.INVALID_API_SESSION, "the API session is no longer valid");
         }
         Optional<String> lost = allowed.right().lost(view);
         if (lost.isPresent() || view.get(Services.TYPE, allowed.service().id()).isEmpty()) {
-            return denied(allowed.parties(), Refusal.INVALID_SESSION, "the " + lost.orElse("service is gone"));
+            return denied(allowed.parties(), Refusal.INVALID_SESSION, "the " + lost.orElse("service was deleted"));
         }
         return judge(view, allowed, type, router);
     }
@@ -191,7 +191,7 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         IdentityId identity = wanted.identity().id();
         ServiceId service = wanted.service().id();
         if (!wanted.right().admits(view, identity, service, type, clock.instant())) {
-            return denied(wanted.parties(), Refusal.INVALID_SESSION, "no policy carries the service session any more");
+            return denied(wanted.parties(), Refusal.INVALID_SESSION, "no policy allows the service session anymore");
         }
         return view.policies().mayUse(identity, service, router)
                 ? wanted

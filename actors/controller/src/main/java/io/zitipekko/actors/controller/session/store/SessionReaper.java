@@ -140,7 +140,7 @@ public final class SessionReaper extends AbstractBehavior<SessionReaper.Command>
         this.clock = clock;
         this.countedFrom = clock.instant();
         this.seenAt = countedFrom;
-        this.deletions = new Deletions<>(context, model, "sessions that lost their right");
+        this.deletions = new Deletions<>(context, model, "sessions that lost access");
         this.subscription = model.subscribe(commit -> context.getSelf().tell(new Committed(commit)));
         timers.startTimerWithFixedDelay(new Sweep(), Duration.ZERO, SWEEP_EVERY);
     }

@@ -107,7 +107,7 @@ public final class StoredApiSessions implements ApiSessions {
     public CompletionStage<AuthenticationResult> authenticateByPassword(
             String username, String password, LoginRequest request) {
         if (username.length() > LONGEST_USERNAME || password.length() > PasswordHashing.LONGEST) {
-            LoginCheck tooLong = new LoginCheck.Failed("user name or password is longer than any can be");
+            LoginCheck tooLong = new LoginCheck.Failed("username or password is too long");
             return admit(tooLong, Method.PASSWORD, request);
         }
         return passwords
@@ -202,7 +202,7 @@ public final class StoredApiSessions implements ApiSessions {
                             && refusal.kind() == ModelException.Kind.REFERENCE_NOT_FOUND) {
                         // The identity or its credential lost the permission to log in while the session was being
                         // stored.
-                        LOG.debug("log-in from {} refused: {}", request.remoteAddress(), refusal.getMessage());
+                        LOG.debug("login from {} refused: {}", request.remoteAddress(), refusal.getMessage());
                         return CompletableFuture.<AuthenticationResult>completedFuture(
                                 new AuthenticationResult.Refused(String.valueOf(refusal.getMessage())));
                     }

@@ -131,7 +131,8 @@ public final class StoredSessionCertificates implements SessionCertificates {
                 .isPresent()) {
             return CompletableFuture.failedFuture(new ModelException(
                     ModelException.Kind.REFERENCED,
-                    "the API session was opened with certificate '" + id + "' and needs it: delete the session"));
+                    "the API session was authenticated with certificate '" + id
+                            + "' and depends on it: delete the session instead"));
         }
         return take(session, certificate.get(), TRIES).thenApply(done -> true);
     }
@@ -154,7 +155,7 @@ public final class StoredSessionCertificates implements SessionCertificates {
                 .get(ApiSessions.TYPE, session.session().id())
                 .orElseThrow(() -> new ModelException(
                         ModelException.Kind.NOT_FOUND,
-                        "API session '" + session.session().id() + "' ended meanwhile"));
+                        "API session '" + session.session().id() + "' no longer exists"));
     }
 
     private CompletionStage<Model.Commit> propose(AuthenticatedSession session, List<Change> changes) {

@@ -108,7 +108,7 @@ public final class TokenRevocations {
         if (before != null && before.type() != revocation.type()) {
             return CompletableFuture.failedFuture(new ModelException(
                     ModelException.Kind.INVALID,
-                    "'" + revocation.id() + "' is revoked as " + before.type() + " already (expected: "
+                    "'" + revocation.id() + "' is already revoked as " + before.type() + " (expected: "
                             + revocation.type() + ")",
                     "type",
                     revocation.type().name()));

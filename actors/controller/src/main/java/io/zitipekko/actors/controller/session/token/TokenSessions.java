@@ -72,7 +72,7 @@ public final class TokenSessions {
         AuthenticatedSession session = resolve(token);
         if (!proof.holds(session.access().orElseThrow(), presented, model.view(), clock.instant())) {
             throw new InvalidTokenException(
-                    Reason.INVALID, "the token was issued for a certificate that the connection does not prove");
+                    Reason.INVALID, "the token is bound to a certificate that this connection did not present");
         }
         return session;
     }

@@ -175,7 +175,7 @@ final class KeyDownloadTest {
 
         assertThatThrownBy(() ->
                         download(hasty, IdentityProvider.knowing("127.0.0.1")).get(at("/keys")))
-                .hasMessageContaining("no whole answer within 300 ms");
+                .hasMessageContaining("no complete response within 300 ms");
         over.countDown();
     }
 

@@ -102,7 +102,7 @@ final class KeyFetchGuardTest {
         assertThat(refusal(guard, "http://127.0.0.9/")).contains("deniedIPs");
         assertThat(refusal(guard, "https://bad.example.com/")).contains("deniedHostnames");
         assertThat(refusal(guard, "https://example.com/")).contains("allowedHostnames");
-        assertThat(refusal(guard, "ftp://idp.example.com/")).contains("web address");
+        assertThat(refusal(guard, "ftp://idp.example.com/")).contains("not a valid URL");
     }
 
     private static String refusal(KeyFetchGuard guard, String address) {

@@ -41,10 +41,10 @@ class PasswordRulesTest {
     @ParameterizedTest
     @CsvSource({
         "Ab1!, 4 characters",
-        "abcdef1!, capital and small letters",
-        "ABCDEF1!, capital and small letters",
+        "abcdef1!, mixed case",
+        "ABCDEF1!, mixed case",
         "Abcdefg!, a digit",
-        "Abcdefg1, neither letter nor digit"
+        "Abcdefg1, a special character"
     })
     void aPasswordThatLacksSomethingIsToldWhat(String password, String missing) {
         assertThat(PasswordRules.broken(model.view(), new IdentityId("anna"), password))

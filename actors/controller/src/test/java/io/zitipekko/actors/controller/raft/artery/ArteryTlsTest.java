@@ -132,7 +132,7 @@ final class ArteryTlsTest {
 
         silent.silent("n2");
 
-        assertThatThrownBy(() -> send(dialing, accepting)).hasMessageContaining("'n2' was silent");
+        assertThatThrownBy(() -> send(dialing, accepting)).hasMessageContaining("'n2' is unresponsive");
         SSLEngine again = tls.createClientSSLEngine("127.0.0.1", 1);
         SSLEngine acceptingAgain = other.createServerSSLEngine("127.0.0.1", 1);
         drive(again, acceptingAgain);

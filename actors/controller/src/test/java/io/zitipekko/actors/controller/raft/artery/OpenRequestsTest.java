@@ -19,7 +19,7 @@ class OpenRequestsTest {
         assertThat(killed).isCompletedExceptionally();
         assertThat(killed.handle((body, fault) -> fault).join())
                 .isInstanceOf(IOException.class)
-                .hasMessage("controller 'c1' ended before it answered");
+                .hasMessage("controller 'c1' exited before it responded");
         assertThat(other).isNotDone();
     }
 

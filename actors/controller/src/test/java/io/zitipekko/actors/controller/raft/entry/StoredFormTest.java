@@ -449,7 +449,7 @@ class StoredFormTest {
 
         assertThatThrownBy(() -> SnapshotFile.read(file))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("is damaged")
+                .hasMessageContaining("is corrupt")
                 .hasMessageContaining("twin-1");
     }
 

@@ -83,7 +83,7 @@ class LogTailTest {
         }) {
             assertThatThrownBy(() -> repaired(damaged))
                     .isInstanceOf(RaftLogException.class)
-                    .hasMessageContaining("is damaged at byte " + THIRD);
+                    .hasMessageContaining("is corrupt at byte " + THIRD);
             assertThat(segments.resolve("log_inprogress_0")).hasBinaryContent(damaged);
         }
     }

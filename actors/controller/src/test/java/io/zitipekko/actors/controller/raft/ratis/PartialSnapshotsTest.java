@@ -81,7 +81,7 @@ class PartialSnapshotsTest {
                 .isEqualTo(MD5FileUtil.computeMd5ForFile(newest.toFile()));
 
         file("sm/snapshot.2_95");
-        assertThatThrownBy(() -> new PartialSnapshots(log).addChecksum()).hasMessageContaining("damaged");
+        assertThatThrownBy(() -> new PartialSnapshots(log).addChecksum()).hasMessageContaining("corrupt");
         assertThat(log.resolve("sm/snapshot.2_95.md5")).doesNotExist();
     }
 }

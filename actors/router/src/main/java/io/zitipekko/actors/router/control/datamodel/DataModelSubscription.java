@@ -158,7 +158,7 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
         model.missing().filter(why -> needed).ifPresent(why -> getContext()
                 .getLog()
                 .warn(
-                        "this router has no data model and therefore refuses dials and binds with access tokens: {}",
+                        "this router has no data model, so it refuses dials and binds with access tokens: {}",
                         why));
         if (subscribedTo != null && load == null && model.isOwnerDisabled()) {
             // The controller keeps its channel open, so it disagrees.
@@ -200,7 +200,7 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
     private Behavior<Command> onDropped(Dropped m) {
         getContext()
                 .getLog()
-                .info("changes of the data model arrive faster than this router applies them: subscribing anew");
+                .info("data model changes arrive faster than this router can apply them: resubscribing");
         m.backlog().reopen();
         subscribe();
         return this;
@@ -227,7 +227,7 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
                         getContext()
                                 .getLog()
                                 .warn(
-                                        "change set {} follows {}, but the data model is at {}: subscribing anew",
+                                        "change set {} follows {}, but the data model is at {}: resubscribing",
                                         changes.getIndex(),
                                         changes.getPreviousIndex(),
                                         model.position().index());
@@ -250,7 +250,7 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
             getContext()
                     .getLog()
                     .warn(
-                            "controller {} sent a data model that cannot be decoded, subscribing anew: {}",
+                            "controller {} sent a data model that cannot be decoded, resubscribing: {}",
                             m.from(),
                             e.getMessage());
             if (refused) {
@@ -275,8 +275,8 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
             getContext()
                     .getLog()
                     .warn(
-                            "changes of the data model after index {} have not arrived from controller {}: subscribing"
-                                    + " anew",
+                            "data model changes after index {} have not arrived from controller {}:"
+                                    + " resubscribing",
                             m.index(),
                             subscribedTo);
             subscribe();
@@ -298,7 +298,7 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
         partsLeft = left;
         load.add(m.message().body());
         if (left > 0) {
-            model.awaits("controller " + m.from() + " is sending it, " + left + " parts are still to come");
+            model.awaits("controller " + m.from() + " is sending it, " + left + " parts remaining");
             return;
         }
         model.replace(load);

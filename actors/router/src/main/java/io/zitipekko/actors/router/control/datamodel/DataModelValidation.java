@@ -51,7 +51,7 @@ public final class DataModelValidation {
             fix = theirs.addRequested(request.body());
         } catch (InvalidProtocolBufferException e) {
             LOG.warn(
-                    "controller {} asked for a comparison with a data model that cannot be decoded: {}",
+                    "controller {} requested validation against a data model that cannot be decoded: {}",
                     from.controller(),
                     e.getMessage());
             return;

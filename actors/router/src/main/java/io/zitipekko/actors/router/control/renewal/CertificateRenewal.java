@@ -143,18 +143,19 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
     static Optional<String> invalidity(X509Certificate certificate, Instant now) {
         Instant begin = certificate.getNotBefore().toInstant();
         if (now.isBefore(begin)) {
-            return Optional.of("begin at " + begin
-                    + ": controllers and other routers refuse them until then. Correct the" + " clock of this machine");
+            return Optional.of("are not valid before " + begin
+                    + ": controllers and other routers refuse them until then. Correct this machine's clock");
         }
         return now.isBefore(endOf(certificate))
                 ? Optional.empty()
-                : Optional.of("ended at " + endOf(certificate) + ": controllers and other routers refuse them. Ask for"
-                        + " a new enrollment token of this router (re-enroll) and enroll it again with that");
+                : Optional.of("expired at " + endOf(certificate)
+                        + ": controllers and other routers refuse them. Request a new enrollment token for this"
+                        + " router (re-enroll), and enroll it again");
     }
 
     private Behavior<Command> onRenewNow(RenewNow m) {
         if (busy || files.unconfirmed().isPresent()) {
-            m.done().completeExceptionally(new IllegalStateException("a renewal is under way already"));
+            m.done().completeExceptionally(new IllegalStateException("a renewal is already in progress"));
             return this;
         }
         start(exchange.renew().whenComplete((done, failure) -> {
@@ -212,16 +213,16 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
             pause = FIRST_RETRY;
             renewedAt = clock.instant();
             warning.over();
-            LOG.info("the certificates of this router are renewed, until {}", end);
+            LOG.info("router certificates renewed, valid until {}", end);
             if (!clock.instant().isBefore(end.minus(LEAST_BEFORE_END))) {
-                warning.because("the new certificates end at " + end
-                        + " already, with the controller's signing authority: renew that authority");
+                warning.because("the new certificates already expire at " + end
+                        + ", together with the controller's signing CA: renew that CA");
             }
             return this;
         }
         Throwable failure = cause(m.failure());
         warning.because(
-                "the certificates of this router end at " + end + " and are not renewed: " + failure.getMessage());
+                "router certificates expire at " + end + ", and renewal failed: " + failure.getMessage());
         if (failure instanceof RenewalExchange.NotIssuedException) {
             // OpenZiti's controllers know a router by the certificate of its connection. A connection from before the
             // last renewal must therefore be opened again. Links and circuits continue meanwhile.
@@ -235,7 +236,7 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
 
     private static Throwable cause(@Nullable Throwable failure) {
         if (failure == null) {
-            return new IllegalStateException("no reason was given");
+            return new IllegalStateException("no reason given");
         }
         return Cause.of(failure);
     }

@@ -117,7 +117,7 @@ final class RenewalExchange {
         if (!client.getPublicKey().equals(identity.clientChain().get(0).getPublicKey())
                 || !server.getPublicKey()
                         .equals(identity.serverChains().get(0).leaf().getPublicKey())) {
-            throw new IllegalStateException("the controller issued certificates for other keys than this router's");
+            throw new IllegalStateException("the controller issued certificates that do not match this router's keys");
         }
     }
 
@@ -147,7 +147,7 @@ final class RenewalExchange {
                 ? files.discard()
                 : CompletableFuture.completedFuture(null);
         return done.thenCompose(nothing -> CompletableFuture.failedFuture(new IllegalStateException(
-                "the controller does not confirm the certificates that it issued: " + refusal)));
+                "the controller did not confirm the certificates that it issued: " + refusal)));
     }
 
     /** Presents the certificates. Returns the controller's objection, or empty text. */
@@ -162,7 +162,7 @@ final class RenewalExchange {
                         Error error = Error.parseFrom(answer.bodyBytes());
                         return error.getCode().isEmpty() ? "" : error.getCode() + ", " + error.getMessage();
                     } catch (InvalidProtocolBufferException e) {
-                        throw new IllegalStateException("the controller's answer cannot be decoded", e);
+                        throw new IllegalStateException("the controller's response cannot be decoded", e);
                     }
                 });
     }
@@ -193,7 +193,8 @@ final class RenewalExchange {
         private static final long serialVersionUID = 1L;
 
         NotIssuedException() {
-            super("the controller did not answer within " + ISSUED_WITHIN.toSeconds() + " s: its log says why");
+            super("the controller did not respond within " + ISSUED_WITHIN.toSeconds()
+                    + " s: see its log for the reason");
         }
     }
 }

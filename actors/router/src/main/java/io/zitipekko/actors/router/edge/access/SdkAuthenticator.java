@@ -101,7 +101,7 @@ public final class SdkAuthenticator {
                             ? session(access, token, leaf, presented)
                             : Optional.empty());
         } catch (InvalidTokenException e) {
-            LOG.debug("an access token is not accepted: {}", e.getMessage());
+            LOG.debug("access token refused: {}", e.getMessage());
         }
         if (left.isZero() || left.isNegative()) {
             return CompletableFuture.completedFuture(Optional.empty());

@@ -66,7 +66,7 @@ public final class TokenRenewal {
         }
         // Check again: the certificate's authority may have lost its trust since the channel opened.
         if (!services.certificates().admits(connection.channel().peer().certificates())) {
-            refuse(request, EdgeErrorCode.INVALID_API_SESSION, "client certificate is not trusted any more");
+            refuse(request, EdgeErrorCode.INVALID_API_SESSION, "client certificate is no longer trusted");
             return;
         }
         services.registry().of(owner.apiSessionId()).forEach(channel -> channel.renew(token, access));

@@ -119,7 +119,7 @@ public final class HostDialer implements EgressDialer {
                 if (!connection.reserve(child, placeholder, t.grant())) {
                     throw new RouteException(
                             RouteErrorCode.GENERIC,
-                            "the host of terminator address " + t.id() + " gave connection id "
+                            "the host of terminator address " + t.id() + " chose connection id "
                                     + Integer.toUnsignedString(child) + ", which is in use");
                 }
                 Opened opened = open(t, dial, child);
@@ -159,7 +159,7 @@ public final class HostDialer implements EgressDialer {
             return;
         }
         int child = connectionId(accepted);
-        Message closed = SdkMessages.closed(child, "the dial's time was over");
+        Message closed = SdkMessages.closed(child, "the dial deadline has passed");
         // Unlike a message that waits for room, these are bounded: an SDK may send any number of acceptances.
         if (Integer.compareUnsigned(child, HostChannel.FIRST_CHILD) < 0) {
             channel.reply(Lane.DEFAULT, accepted, closed);
@@ -246,7 +246,7 @@ public final class HostDialer implements EgressDialer {
                             t,
                             late
                                     ? "timed out waiting for the host"
-                                    : cause == null ? "it gave no answer" : Explanation.of(cause)));
+                                    : cause == null ? "it did not respond" : Explanation.of(cause)));
         }
         if (answer.contentType() != EdgeContentType.DIAL_SUCCESS) {
             String reason = answer.bodyText();

@@ -108,7 +108,7 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
     private static final StructuredError ACCESS_LOST =
             StructuredError.of(EdgeErrorCode.ACCESS_DENIED, RetryHint.START_OVER, "bind access lost");
     private static final StructuredError ENCRYPTION_CHANGED = StructuredError.of(
-            EdgeErrorCode.ENCRYPTION_DATA_MISSING, RetryHint.START_OVER, "the service's encryption has changed");
+            EdgeErrorCode.ENCRYPTION_DATA_MISSING, RetryHint.START_OVER, "the service's encryption setting has changed");
     private static final StructuredError TAKEN_OVER =
             StructuredError.of(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "newer terminator found for listener id");
 
@@ -262,7 +262,7 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
             if (answer.response() != null) {
                 judge(hosting, answer.response());
             } else {
-                getContext().getLog().debug("terminator {} is not created yet: {}", answer.id(), answer.failure());
+                getContext().getLog().debug("terminator {} has not been created yet: {}", answer.id(), answer.failure());
                 retryLater(hosting);
             }
         }
@@ -401,7 +401,7 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
         }
         getContext()
                 .getLog()
-                .info("{}: its SDK {}", hosting.terminator, silent ? "never answered" : "has no such listener");
+                .info("{}: its SDK {}", hosting.terminator, silent ? "never responded" : "has no such listener");
         end(hosting.terminator, null, "");
         return this;
     }
@@ -474,7 +474,7 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
                 endForAccess(t);
             } else if (hostings.outdates(t, mustEncrypt(t))) {
                 // The SDK asks for the service again and binds with a key, or without one.
-                end(t, ENCRYPTION_CHANGED, "the service's encryption has changed");
+                end(t, ENCRYPTION_CHANGED, "the service's encryption setting has changed");
             }
         }
         return this;

@@ -30,7 +30,7 @@ final class TerminatorCreations {
     record Answer(String id, @Nullable Hosting asker, @Nullable CreateTerminatorV2Response response, String failure) {
         static Answer read(String id, @Nullable Hosting asker, Message message) {
             if (message.contentType() != ControlContentType.CREATE_TERMINATOR_V2_RESPONSE) {
-                return new Answer(id, asker, null, "answered with type " + message.contentType());
+                return new Answer(id, asker, null, "responded with type " + message.contentType());
             }
             try {
                 return new Answer(
@@ -39,7 +39,7 @@ final class TerminatorCreations {
                         CreateTerminatorV2Response.parseFrom(message.body().toArrayUnsafe()),
                         "");
             } catch (InvalidProtocolBufferException e) {
-                return new Answer(id, asker, null, "answer cannot be read: " + e.getMessage());
+                return new Answer(id, asker, null, "response cannot be read: " + e.getMessage());
             }
         }
     }

@@ -130,9 +130,9 @@ public final class PosturedAccess implements ServiceAccess {
         }
         if (outcome == DevicePostures.Outcome.TOO_MUCH && mayWarn()) {
             LOG.warn(
-                    "{}: its device's report exceeds the memory for posture (limits: {} bytes for each device,"
-                            + " {} for all), so it counts as a device without a report. There may be more such"
-                            + " devices, because this line appears once a minute",
+                    "{}: its posture report exceeds the memory limit ({} bytes per device, {} in total),"
+                            + " so the device is treated as having no posture data. Other devices may be affected"
+                            + " too: this is logged at most once a minute",
                     who,
                     DevicePostures.MAX_SIZE,
                     DevicePostures.MAX_TOTAL);

@@ -22,7 +22,7 @@ final class TotpTokens {
     TotpTokens(RouterDataModel model, Clock clock) {
         this.signed = new SignedTokens(
                 () -> {
-                    throw new UnsupportedOperationException("a router signs no tokens");
+                    throw new UnsupportedOperationException("routers do not sign tokens");
                 },
                 kid -> model.jwtKey(kid.hex()),
                 clock);
@@ -38,9 +38,9 @@ final class TotpTokens {
                     && claims.getIssueTime() != null) {
                 return Optional.of(claims.getIssueTime().toInstant());
             }
-            LOG.debug("{}: a token of another kind or session proves no second factor", session);
+            LOG.debug("{}: the TOTP token has the wrong type or belongs to another session", session);
         } catch (InvalidTokenException | ParseException e) {
-            LOG.debug("{}: a token that proves a second factor is not accepted: {}", session, e.getMessage());
+            LOG.debug("{}: TOTP token refused: {}", session, e.getMessage());
         }
         return Optional.empty();
     }

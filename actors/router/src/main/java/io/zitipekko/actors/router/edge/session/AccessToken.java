@@ -44,7 +44,7 @@ public record AccessToken(
             return Optional.of("access token expired");
         }
         if (model.jwtKey(key).isEmpty()) {
-            return Optional.of("key of the access token withdrawn");
+            return Optional.of("the access token's signing key was removed");
         }
         if (model.isApiSessionRevoked(apiSessionId.value())) {
             return Optional.of("API session revoked");

@@ -29,7 +29,7 @@ public final class AccessTokens {
     public AccessTokens(RouterDataModel model, Clock clock) {
         this.signed = new SignedTokens(
                 () -> {
-                    throw new UnsupportedOperationException("a router signs no tokens");
+                    throw new UnsupportedOperationException("routers do not sign tokens");
                 },
                 kid -> model.jwtKey(kid.hex()),
                 clock);
@@ -45,14 +45,14 @@ public final class AccessTokens {
                 throw invalid("not an access token: z_t is '" + claims.getStringClaim("z_t") + "'");
             }
             if (claims.getAudience().stream().noneMatch(AUDIENCES::contains)) {
-                throw invalid("a token for " + claims.getAudience() + " (expected: one of " + AUDIENCES + ")");
+                throw invalid("token audience is " + claims.getAudience() + " (expected: one of " + AUDIENCES + ")");
             }
             if (claims.getSubject() == null || claims.getStringClaim("z_asid") == null) {
-                throw invalid("an access token without sub or z_asid");
+                throw invalid("access token has no sub or z_asid");
             }
             List<String> fingerprints = claims.getStringListClaim("z_cfs");
             return new AccessToken(
-                    SignedTokens.keyOf(token).orElseThrow(() -> invalid("an access token without kid")),
+                    SignedTokens.keyOf(token).orElseThrow(() -> invalid("access token has no kid")),
                     new ApiSessionId(claims.getStringClaim("z_asid")),
                     new IdentityId(claims.getSubject()),
                     fingerprints == null
@@ -71,7 +71,7 @@ public final class AccessTokens {
                             .toList(),
                     totpAt(claims));
         } catch (ParseException | IllegalArgumentException e) {
-            throw invalid("an access token with unusable claims");
+            throw invalid("access token has invalid claims");
         }
     }
 

@@ -76,7 +76,7 @@ public final class Refusals {
                 EdgeErrorCode.ACCESS_DENIED,
                 RetryHint.DEFAULT,
                 unknown
-                        ? "this router cannot judge access: no controller has sent it the data model yet"
+                        ? "this router cannot check access: no controller has sent it the data model yet"
                         : "no policies provide access");
     }
 

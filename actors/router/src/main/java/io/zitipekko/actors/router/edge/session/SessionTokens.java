@@ -22,7 +22,7 @@ public final class SessionTokens {
     public SessionTokens(RouterDataModel model, Clock clock) {
         SignedTokens signed = new SignedTokens(
                 () -> {
-                    throw new UnsupportedOperationException("a router signs no tokens");
+                    throw new UnsupportedOperationException("routers do not sign tokens");
                 },
                 kid -> model.jwtKey(kid.hex()),
                 clock);

@@ -19,7 +19,8 @@ public record AddressTranslation(String from, String to, int prefixLength) {
                 || prefixLength < 0
                 || prefixLength > 8 * network.length) {
             throw new IllegalArgumentException("forwardAddressTranslations: from '" + from + "' to '" + to + "' with "
-                    + prefixLength + " bits (expected: two IP addresses of one kind, and at most their bits)");
+                    + prefixLength
+                    + " bits (expected: two IP addresses of the same family, and a prefix length that fits them)");
         }
     }
 

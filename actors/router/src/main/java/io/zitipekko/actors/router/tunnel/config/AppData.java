@@ -36,7 +36,7 @@ public record AppData(Map<String, String> values) {
                         .forEachRemaining(field ->
                                 values.put(field.getKey(), field.getValue().asText()));
             } catch (IOException e) {
-                throw new RouteException(RouteErrorCode.GENERIC, "the client's app data is no JSON object", e);
+                throw new RouteException(RouteErrorCode.GENERIC, "the client's app data is not a JSON object", e);
             }
         }
         return new AppData(values);
@@ -59,9 +59,8 @@ public record AppData(Map<String, String> values) {
         return find(key)
                 .orElseThrow(() -> new RouteException(
                         RouteErrorCode.GENERIC,
-                        "the client has not sent " + key
-                                + ", which the config of this service needs: dial an address of its"
-                                + " intercept.v1"));
+                        "the client did not send " + key
+                                + ", which this service's config requires: dial an address from its intercept.v1"));
     }
 
     /** The address from which the client wants the server to see the connection; empty for any. */

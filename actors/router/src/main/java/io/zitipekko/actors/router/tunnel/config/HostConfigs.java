@@ -182,7 +182,7 @@ public final class HostConfigs {
                         yield new HealthCheck.ChangeCost(-by);
                     }
                 }
-                throw new IllegalArgumentException("action '" + text + "' of a health check is unknown");
+                throw new IllegalArgumentException("unknown health check action '" + text + "'");
             }
         };
     }

@@ -37,7 +37,7 @@ public record HostTarget(
     public TransportAddress server(AppData client) {
         if (client.looksUpNames()) {
             throw new RouteException(
-                    RouteErrorCode.GENERIC, "name look-ups over a service are not supported by this router");
+                    RouteErrorCode.GENERIC, "DNS lookups over a service are not supported by this router");
         }
         String usedProtocol = protocol.isEmpty() ? chosenProtocol(client) : protocol;
         String usedAddress = address.isEmpty() ? chosenAddress(client) : address;

@@ -119,7 +119,7 @@ public final class ServerProbes {
                 return wanted.expectedText().isEmpty()
                                 || response.peekBody(LARGEST_ANSWER).string().contains(wanted.expectedText())
                         ? Optional.empty()
-                        : Optional.of(wanted.url() + ": the answer lacks the expected text");
+                        : Optional.of(wanted.url() + ": the response lacks the expected text");
             }
         } catch (SSLException e) {
             http = null;

@@ -233,8 +233,8 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
         boolean nowIdle = modelKnown && !parts.isEnabled();
         if (nowIdle && !idle) {
             // No warning: many files have this listener without need.
-            LOG.info("this router hosts and offers no services: its tunneler is not enabled (edge update edge-router"
-                    + " NAME --tunneler-enabled), or the router or its identity is disabled");
+            LOG.info("this router neither hosts nor proxies services: its tunneler is not enabled (edge update"
+                    + " edge-router NAME --tunneler-enabled), or the router or its identity is disabled");
         }
         idle = nowIdle;
         complaints.tell(wanted.unusable());
@@ -369,7 +369,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
 
     private static Optional<String> refusal(Message answer) {
         if (answer.contentType() != ControlContentType.CREATE_TUNNEL_TERMINATOR_V2_RESPONSE) {
-            return error(answer).or(() -> Optional.of("the controller answered with type " + answer.contentType()));
+            return error(answer).or(() -> Optional.of("the controller responded with type " + answer.contentType()));
         }
         try {
             CreateTunnelTerminatorResponseV2 response = CreateTunnelTerminatorResponseV2.parseFrom(answer.bodyBytes());
@@ -378,7 +378,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
                     : Optional.of(
                             response.getMsg().isEmpty() ? response.getResult().name() : response.getMsg());
         } catch (InvalidProtocolBufferException e) {
-            return Optional.of("the controller's answer cannot be read");
+            return Optional.of("the controller's response cannot be read");
         }
     }
 
@@ -407,7 +407,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     private void refused(Hosting hosting, String reason) {
         if (!parts.controllers().connected().isEmpty() && !reason.equals(hosting.complaint)) {
             hosting.complaint = reason;
-            LOG.warn("{} has no terminator yet, and this router keeps trying: {}", hosting.terminator, reason);
+            LOG.warn("{} has no terminator yet, retrying: {}", hosting.terminator, reason);
         }
         String id = hosting.terminator.id();
         timers.startSingleTimer(id, new Again(id), hosting.pause);

@@ -53,7 +53,7 @@ record WantedTerminators(List<TunnelTerminator> terminators, Set<ServiceId> serv
         if (configs.isEmpty()) {
             unusable.put(
                     "service " + service.getName() + " is not hosted here",
-                    "it has no config of type host.v1 or host.v2, which names its server");
+                    "it has no host.v1 or host.v2 config to specify its server");
         }
         for (int i = 0; i < configs.size(); i++) {
             HostTerminator config = configs.get(i);

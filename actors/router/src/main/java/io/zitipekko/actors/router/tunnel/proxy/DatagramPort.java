@@ -138,8 +138,8 @@ final class DatagramPort {
         if (!full) {
             full = true;
             LOG.warn(
-                    "service {}: its UDP port has {} senders, so each new one ends the circuit of the one that has been"
-                            + " silent longest (a shorter udpIdleTimeout helps)",
+                    "service {}: its UDP port has reached {} senders, so each new sender closes the"
+                            + " circuit that has been idle longest (a shorter udpIdleTimeout helps)",
                     service,
                     mostSenders);
         }
@@ -156,10 +156,10 @@ final class DatagramPort {
             all.remove();
         }
         try {
-            silent.getValue().queue.fail(new IllegalStateException("a new sender needs the place"));
+            silent.getValue().queue.fail(new IllegalStateException("evicted by a new sender"));
         } catch (IllegalStateException ended) {
             LOG.debug(
-                    "service {}: the circuit of {} has just ended by itself",
+                    "service {}: the circuit of {} has already closed",
                     service,
                     silent.getKey().address());
         }

@@ -145,9 +145,9 @@ final class ServiceDials {
                 return CreateTunnelCircuitV2Response.parseFrom(answer.bodyBytes());
             }
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("the controller's answer cannot be read", e);
+            throw new IllegalStateException("the controller's response cannot be read", e);
         }
-        throw new IllegalStateException("the controller answered with type " + answer.contentType());
+        throw new IllegalStateException("the controller responded with type " + answer.contentType());
     }
 
     private Opened open(
@@ -194,7 +194,7 @@ final class ServiceDials {
     /** Ends the circuit of a controller that answered after another one. */
     private void endUnused(Message late) {
         if (late.contentType() == ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_RESPONSE) {
-            attach(response(late), new TcpEnd()).ifPresent(end -> end.close("nobody waits for the circuit any more"));
+            attach(response(late), new TcpEnd()).ifPresent(end -> end.close("the circuit is no longer needed"));
         }
     }
 }

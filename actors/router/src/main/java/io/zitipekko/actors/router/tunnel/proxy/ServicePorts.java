@@ -152,7 +152,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
         ports.put(port, Optional.of(opened.opened()));
         getContext().pipeToSelf(opened.opened().ended(), (done, failure) -> new Ended(port, opened.opened()));
         failures.remove(port);
-        LOG.info("service {} is offered at {}", port.service(), port.bind());
+        LOG.info("service {} is listening at {}", port.service(), port.bind());
         if (!wanted.ports().contains(port)) {
             close(port, opened.opened());
         }
@@ -170,7 +170,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
         String reason = Explanation.of(failed.reason());
         if (!reason.equals(failures.put(port, reason))) {
             LOG.warn(
-                    "service {} cannot be offered at {}, and this router tries again every {} s: {}",
+                    "service {} cannot listen at {}, retrying every {} s: {}",
                     port.service(),
                     port.bind(),
                     RETRY_AFTER.toSeconds(),
@@ -183,7 +183,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
     private void close(ServicePort port, OpenPort open) {
         ports.put(port, Optional.empty());
         getContext().pipeToSelf(open.close(), (done, failure) -> new Closed(port));
-        LOG.info("service {} is no longer offered at {}", port.service(), port.bind());
+        LOG.info("service {} is no longer listening at {}", port.service(), port.bind());
     }
 
     private Behavior<Command> onClosed(Closed closed) {
@@ -195,7 +195,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
     private Behavior<Command> onEnded(Ended ended) {
         if (ports.remove(ended.port(), Optional.of(ended.opened()))) {
             LOG.warn(
-                    "service {}: its port {} has ended and is opened again",
+                    "service {}: its port {} closed, reopening it",
                     ended.port().service(),
                     ended.port().bind());
             timers.startSingleTimer(Compare.INSTANCE, Compare.INSTANCE, SETTLING);

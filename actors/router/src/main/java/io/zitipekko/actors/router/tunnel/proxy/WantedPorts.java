@@ -41,8 +41,8 @@ record WantedPorts(Set<ServicePort> ports, Map<ServiceId, DialOptions> dialable,
             parts.settings().ports().stream()
                     .filter(port -> parts.isEnabled() && !names.contains(port.service()))
                     .forEach(port -> wanted.unusable.put(
-                            "service " + port.service() + " is not offered at " + port.bind(),
-                            "there is no service of this name, or no policy of type Dial lets this router use it"));
+                            "service " + port.service() + " is not listening at " + port.bind(),
+                            "no such service, or no Dial policy lets this router use it"));
         }
         return wanted;
     }
@@ -71,7 +71,7 @@ record WantedPorts(Set<ServicePort> ports, Map<ServiceId, DialOptions> dialable,
                                 json.path("port").asInt())));
             }
         } catch (JsonProcessingException | IllegalArgumentException e) {
-            unusable.put("service " + service.getName() + " cannot be offered here", String.valueOf(e.getMessage()));
+            unusable.put("service " + service.getName() + " cannot be proxied here", String.valueOf(e.getMessage()));
         }
     }
 }

@@ -109,7 +109,7 @@ final class DataModelSubscriptionTest {
 
         part(id, 2, identity("a"));
         part(id, 1, identity("b"));
-        await().until(() -> model.missing().orElse("").contains("1 parts are still to come"));
+        await().until(() -> model.missing().orElse("").contains("1 parts remaining"));
         assertThat(model.identity(new IdentityId("a"))).isEmpty();
         part(id, 0, identity("c").setEndIndex(5).setTimelineId("line"));
 

@@ -40,10 +40,10 @@ class CertificateRenewalTest {
         assertThat(CertificateRenewal.invalidity(certificate, now)).isEmpty();
         assertThat(CertificateRenewal.invalidity(certificate, now.minus(Duration.ofDays(99))))
                 .hasValueSatisfying(
-                        reason -> assertThat(reason).startsWith("begin at ").contains("clock"));
+                        reason -> assertThat(reason).startsWith("are not valid before ").contains("clock"));
         assertThat(CertificateRenewal.invalidity(certificate, now.plus(Duration.ofDays(99))))
                 .hasValueSatisfying(
-                        reason -> assertThat(reason).startsWith("ended at ").contains("re-enroll"));
+                        reason -> assertThat(reason).startsWith("expired at ").contains("re-enroll"));
     }
 
     @Test

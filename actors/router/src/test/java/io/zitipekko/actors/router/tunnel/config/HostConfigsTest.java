@@ -131,7 +131,7 @@ final class HostConfigsTest {
                 .hasMessageContaining("intercept.v1");
         assertThatThrownBy(() -> AppData.read(Optional.of(new byte[] {1, 2}))).isInstanceOf(RouteException.class);
         assertThatThrownBy(() -> target.server(new AppData(Map.of("connType", "resolver"))))
-                .hasMessageContaining("look-ups");
+                .hasMessageContaining("DNS lookups");
     }
 
     @ParameterizedTest

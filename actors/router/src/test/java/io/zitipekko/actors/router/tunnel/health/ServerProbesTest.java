@@ -97,7 +97,7 @@ final class ServerProbesTest {
         trusted.set(authority("stranger"));
         assertThat(failure()).hasValueSatisfying(reason -> assertThat(reason)
                 .contains("/health: ")
-                .contains("add the authority to those of the operating system"));
+                .contains("add the CA to the operating system's trust store"));
 
         trusted.set(company);
 

@@ -71,7 +71,7 @@ public final class CircuitAdmission {
         ModelView view = model.view();
         Optional<EdgeRouter> router = view.get(EdgeRouters.TYPE, routerId).filter(EdgeRouter::trusted);
         if (router.isEmpty()) {
-            return new Refused(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "router " + routerId + " is not known");
+            return new Refused(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "unknown router " + routerId);
         }
         Verdict verdict =
                 switch (request.contentType()) {
@@ -103,7 +103,7 @@ public final class CircuitAdmission {
                         new Refused(
                                 EdgeErrorCode.INTERNAL,
                                 RetryHint.NOT_RETRIABLE,
-                                "content type " + request.contentType() + " asks for no circuit");
+                                "content type " + request.contentType() + " is not a circuit request");
                 };
         if (verdict instanceof Admitted admitted
                 && admitted.dial().service().encryptionRequired()
@@ -112,7 +112,7 @@ public final class CircuitAdmission {
                             EdgeErrorCode.ENCRYPTION_DATA_MISSING,
                             RetryHint.START_OVER,
                             "service '" + admitted.dial().service().name()
-                                    + "' requires encryption, but no public key came with the request")
+                                    + "' requires encryption, but the request has no public key")
                     .of(admitted.dial().parties());
         }
         return verdict;

@@ -61,7 +61,7 @@ public final class TerminatorSelection {
                     "service '" + service + "' has no terminators"
                             + (dial.instanceId().isEmpty() ? "" : " for instanceId '" + dial.instanceId() + "'")
                             // The reason names the host and its router, which the dialer need not know.
-                            + (known.isEmpty() ? "" : " that may serve"));
+                            + (known.isEmpty() ? "" : " allowed by policy"));
         }
         Topology topology = state.topology();
         boolean someOnline = false;

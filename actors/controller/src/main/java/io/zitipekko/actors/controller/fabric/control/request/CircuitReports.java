@@ -93,7 +93,7 @@ public final class CircuitReports implements ControlRequests.Subject {
                         new LinkId(fault.getId()),
                         fault.getIteration(),
                         fault.getSubject() == FaultSubject.LINK_DUPLICATE));
-            case UNRECOGNIZED -> throw new InvalidProtocolBufferException("fault of an unknown subject");
+            case UNRECOGNIZED -> throw new InvalidProtocolBufferException("fault with an unknown subject");
         }
     }
 

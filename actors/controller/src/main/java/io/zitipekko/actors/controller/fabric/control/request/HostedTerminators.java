@@ -215,13 +215,15 @@ public final class HostedTerminators implements ControlRequests.Subject {
                 new Refusal(
                         EdgeErrorCode.INTERNAL,
                         RetryHint.TOO_BUSY,
-                        "router " + router.id() + " has " + SoftTerminators.MAX_PER_ROUTER + " terminators");
+                        "router " + router.id() + " has reached the limit of " + SoftTerminators.MAX_PER_ROUTER
+                                + " terminators");
             case TOO_MANY_OF_HOST ->
                 new Refusal(
                         EdgeErrorCode.INTERNAL,
                         RetryHint.DEFAULT,
-                        "identity " + terminator.hostId() + " hosts " + SoftTerminators.MAX_PER_HOST
-                                + " terminators already: close some, or share the services among several identities");
+                        "identity " + terminator.hostId() + " has reached the limit of "
+                                + SoftTerminators.MAX_PER_HOST
+                                + " terminators: close some, or spread the services over several identities");
         };
     }
 

@@ -80,7 +80,7 @@ public final class RenewalRequests implements ControlRequests.Subject {
             return;
         }
         if (pem.isBlank()) {
-            answer(router, message, "MISSING_CLIENT_PEM", "no client certificate was given");
+            answer(router, message, "MISSING_CLIENT_PEM", "no client certificate was provided");
             return;
         }
         renewals.verify(router.id(), pem, router.source("verify certificates")).whenComplete((done, failure) -> {

@@ -124,7 +124,7 @@ public final class RouterRequests implements ControlRequests.Subject {
     private void decommission(ConnectedRouter router, Message message) {
         Optional<EdgeRouter> self = state.model().view().get(EdgeRouters.TYPE, router.id());
         if (self.isEmpty()) {
-            router.close("router " + router.id() + " does not exist any more");
+            router.close("router " + router.id() + " no longer exists");
             return;
         }
         state.model()
@@ -156,7 +156,7 @@ public final class RouterRequests implements ControlRequests.Subject {
     }
 
     private void refused(ConnectedRouter router, String what) {
-        LOG.info("{}: {} is dropped", router, what);
+        LOG.info("{}: dropped {}", router, what);
         state.events()
                 .publish(new AccessRefused(
                         state.now(),
@@ -164,7 +164,7 @@ public final class RouterRequests implements ControlRequests.Subject {
                         "router " + router.id(),
                         router.remoteAddress(),
                         what,
-                        "a router speaks only for itself"));
+                        "a router may only report about itself"));
     }
 
     private void alerts(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
@@ -172,7 +172,7 @@ public final class RouterRequests implements ControlRequests.Subject {
         for (Alert alert : Alerts.parseFrom(message.bodyBytes()).getAlertsList()) {
             boolean ofRouter = alert.getSourceType().equals("self");
             if (alert.getSourceType().equals("router") && !alert.getSourceId().equals(self)) {
-                refused(router, "an alert in the name of router '" + alert.getSourceId() + "'");
+                refused(router, "an alert on behalf of router '" + alert.getSourceId() + "'");
                 continue;
             }
             Map<String, String> related = new HashMap<>();

@@ -64,7 +64,7 @@ public final class ControlTaps {
         TraceToggleVerbosity verbosity = wanted.getVerbosity();
         if (verbosity == TraceToggleVerbosity.UNRECOGNIZED) {
             throw new IllegalArgumentException(
-                    "the verbosity " + wanted.getVerbosityValue() + " is unknown (expected: 0 to 3)");
+                    "unknown verbosity " + wanted.getVerbosityValue() + " (expected: 0 to 3)");
         }
         boolean own = LinearPattern.compile(wanted.getAppRegex()).isFoundIn(controllerId);
         LinearPattern channels = LinearPattern.compile(wanted.getPipeRegex());
