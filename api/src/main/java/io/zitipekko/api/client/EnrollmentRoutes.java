@@ -101,7 +101,7 @@ final class EnrollmentRoutes {
                         .thenApply(EnrollmentRoutes::answer);
             default ->
                 throw ApiError.of(
-                        "INVALID_ENROLL_METHOD", 400, "The enrollment method '" + method + "' is not offered");
+                        "INVALID_ENROLL_METHOD", 400, "The enrollment method '" + method + "' is not supported");
         };
     }
 

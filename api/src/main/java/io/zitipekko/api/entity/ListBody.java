@@ -72,7 +72,7 @@ final class ListBody extends ByteArrayOutputStream {
         if (size > most) {
             throw ApiErrors.invalidPagination(
                     "limit",
-                    "the list takes more than " + most + " bytes: ask for it in pages, with limit and offset",
+                    "the list is larger than " + most + " bytes: request it in pages, with limit and offset",
                     null);
         }
         super.write(bytes, from, length);

@@ -158,8 +158,8 @@ final class FleetResource extends EntityResource<Fleet> {
         return alter(request, fleet -> {
             Fleet.Rollout before = fleet.rollout();
             if (before != null && before.isHeld(request.now()) && !Objects.equals(before.runBy(), rollout.runBy())) {
-                throw ApiErrors.canNotBeUpdated("another command is at work on fleet '" + fleet.name() + "' ("
-                        + before.operation() + "): wait until it has ended");
+                throw ApiErrors.canNotBeUpdated("another operation is in progress on fleet '" + fleet.name() + "' ("
+                        + before.operation() + "): wait until it finishes");
             }
             return fleet.with().rollout(rollout.heldUntil(end)).build();
         });

@@ -128,8 +128,8 @@ final class InspectionRoutes {
                 ? inspection
                 : new Inspection(
                         false,
-                        List.of(router + ": the answers are larger than " + MAX_CHARACTERS
-                                + " characters together: ask fewer routers, or for fewer values"),
+                        List.of(router + ": the responses exceed " + MAX_CHARACTERS
+                                + " characters in total: inspect fewer routers, or fewer values"),
                         Map.of());
     }
 

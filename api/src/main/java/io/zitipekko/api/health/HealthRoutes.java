@@ -98,20 +98,19 @@ public final class HealthRoutes {
         Optional<ClusterMember> self =
                 members.stream().filter(m -> m.id().equals(cluster.self())).findFirst();
         if (self.isEmpty()) {
-            return Optional.of("this controller is not a member any more");
+            return Optional.of("this controller is no longer a cluster member");
         }
         if (self.get().differs()) {
-            return Optional.of("its model differs from the leader's: stop it, remove it from the others,"
-                    + " empty its data folder, start it, and add it again");
+            return Optional.of("its model differs from the leader's: stop it, remove it from the cluster, empty its data"
+                    + " folder, start it, and add it again");
         }
         if (self.get().behind().compareTo(BEHIND_AT_MOST) >= 0) {
-            return Optional.of("it has lacked changes of the leader for "
-                    + self.get().behind().toSeconds() + " s");
+            return Optional.of("it has lagged behind the leader for " + self.get().behind().toSeconds() + " s");
         }
         return model.view()
                         .get(Controllers.TYPE, new ControllerId(cluster.self()))
                         .isPresent()
                 ? Optional.empty()
-                : Optional.of("the others do not know its key and addresses yet");
+                : Optional.of("its key and addresses are not yet published to the cluster");
     }
 }

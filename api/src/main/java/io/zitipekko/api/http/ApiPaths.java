@@ -64,7 +64,7 @@ final class ApiPaths {
     static String notFound(String raw, String resolved, Set<String> claimed) {
         String first = clean(raw).stream().findFirst().orElse("");
         return OPTIONAL.contains(first) && !claimed.contains(first)
-                ? "this web server does not offer /" + first + ": add '- binding: " + first
+                ? "this web server does not serve /" + first + ": add '- binding: " + first
                         + "' to its 'apis' in the config file, and restart the node"
                 : "path " + resolved + " was not found";
     }

@@ -106,10 +106,10 @@ public final class Json {
                 return MAPPER.missingNode();
             }
             if (!finite(node)) {
-                throw ApiErrors.couldNotParseBody("a number is larger than any that can be kept");
+                throw ApiErrors.couldNotParseBody("a number is out of range");
             }
             if (!wellFormed(node)) {
-                throw ApiErrors.couldNotParseBody("a text holds half of a surrogate pair");
+                throw ApiErrors.couldNotParseBody("a string contains an unpaired surrogate");
             }
             return node;
         } catch (JsonProcessingException e) {
@@ -175,7 +175,7 @@ public final class Json {
         String path = e.getPath().stream()
                 .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : step.getFieldName())
                 .collect(Collectors.joining("."));
-        return path.isEmpty() ? "expected a JSON object" : "the value of '" + path + "' has another type";
+        return path.isEmpty() ? "expected a JSON object" : "the value of '" + path + "' has the wrong type";
     }
 
     private static final class InstantWriter extends StdScalarSerializer<Instant> {

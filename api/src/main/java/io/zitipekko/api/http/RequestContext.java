@@ -67,7 +67,7 @@ public record RequestContext(
         try {
             return make.apply(text);
         } catch (IllegalArgumentException e) {
-            throw ApiErrors.notFound("nothing has the id '" + text + "'");
+            throw ApiErrors.notFound("no entity has the id '" + text + "'");
         }
     }
 

@@ -80,7 +80,7 @@ public final class RequestPipeline {
                     }
                     if (cause instanceof RequestBodies.NoRoom) {
                         ApiError error = ApiErrors.tooManyRequests()
-                                .because("UNHANDLED", "too many long requests arrive at once: try again later");
+                                .because("UNHANDLED", "too many large requests at once: try again later");
                         return renderer.closing(ApiResponse.json(error.status(), Envelope.error(error, id)), request);
                     }
                     if (cause instanceof UnreadableBody) {
@@ -188,7 +188,7 @@ public final class RequestPipeline {
                 .publish(new AccessRefused(
                         context.clock().instant(),
                         door,
-                        caller.map(known -> "identity " + known.identityId()).orElse("nobody known"),
+                        caller.map(known -> "identity " + known.identityId()).orElse("unauthenticated client"),
                         peer.remoteAddress(),
                         call,
                         reason));
@@ -216,8 +216,8 @@ public final class RequestPipeline {
                 peer,
                 call,
                 caller.isPresent()
-                        ? "the caller lacks a permission or has not completed its log-in"
-                        : resolution instanceof CallerResolver.Nobody ? "no session was shown" : "no such session");
+                        ? "the caller lacks a permission or is only partially authenticated"
+                        : resolution instanceof CallerResolver.Nobody ? "no session token was provided" : "no such session");
         if (resolution instanceof CallerResolver.Refused refused) {
             throw ApiErrors.unauthorized(refused.challenges());
         }
@@ -259,7 +259,7 @@ public final class RequestPipeline {
         }
         if (cause instanceof TimeoutException) {
             LOG.warn(
-                    "request {} {} {}: no answer in time",
+                    "request {} {} {} timed out",
                     id,
                     request.method().value(),
                     request.getUri().path());

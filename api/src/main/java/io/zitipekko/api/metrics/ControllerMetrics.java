@@ -59,11 +59,11 @@ public final class ControllerMetrics implements AutoCloseable {
         gauges();
         meters.gauge(
                 "ziti.certificate.remaining.seconds",
-                "Time until the first certificate of this controller ends",
+                "Seconds until the first of this controller's certificates expires",
                 () -> certificates.get().toSeconds());
         meters.gauge(
                 "ziti.authority.remaining.seconds",
-                "Time until the authority ends that signs the certificates of identities and routers",
+                "Seconds until the signing CA expires",
                 () -> authority.get().toSeconds());
         MeterRegistry registry = meters.registry();
         this.failures = new ServiceFailures(registry);
@@ -99,37 +99,37 @@ public final class ControllerMetrics implements AutoCloseable {
     private void gauges() {
         meters.gauge(
                         "ziti.routers",
-                        "Routers with a control connection to this controller",
+                        "Routers with a control channel to this controller",
                         () -> controller.fabric().routers().size())
-                .gauge("ziti.links", "Links that circuits may use", () -> controller.fabric().links().stream()
+                .gauge("ziti.links", "Links usable by circuits", () -> controller.fabric().links().stream()
                         .filter(LinkStatus::usable)
                         .count())
                 .gauge(
                         "ziti.circuits",
-                        "Open circuits of the network",
+                        "Open circuits in the network",
                         () -> controller.fabric().circuits().size())
                 .gauge(
                         "ziti.log.index",
-                        "Newest change of the model at this controller",
+                        "Latest model index applied at this controller",
                         () -> controller.model().view().index())
                 .gauge(
                         "ziti.log.writable",
-                        "1 if this controller can store changes",
+                        "1 if this controller can accept writes",
                         () -> controller.model().storeFault().isEmpty() ? 1 : 0)
                 .gauge(
                         "ziti.log.leads",
-                        "1 if this controller leads",
+                        "1 if this controller is the Raft leader",
                         () -> controller.cluster().leads() ? 1 : 0)
                 .gauge(
                         "ziti.log.has.leader",
-                        "1 if this controller knows a leader",
+                        "1 if this controller knows a Raft leader",
                         () -> controller.cluster().leader().isPresent() ? 1 : 0)
-                .gauge("ziti.log.behind.seconds", "Time for which this controller has lacked changes", () -> self().map(
+                .gauge("ziti.log.behind.seconds", "Seconds for which this controller has lagged behind the leader", () -> self().map(
                                 member -> member.behind().toMillis() / 1000.0)
                         .orElse(0.0))
                 .gauge(
                         "ziti.controllers",
-                        "Controllers of the network",
+                        "Controllers in the cluster",
                         () -> Math.max(1, controller.cluster().members().size()))
                 .gauge(
                         "ziti.controllers.unreachable",
@@ -220,14 +220,14 @@ public final class ControllerMetrics implements AutoCloseable {
 
     private Counter dials(String result) {
         return Counter.builder("ziti.dials")
-                .description("Requested circuits by result")
+                .description("Circuit requests by result")
                 .tag("result", result)
                 .register(meters.registry());
     }
 
     private Counter logins(AuthenticationEvent.Method method, String result) {
         return Counter.builder("ziti.logins")
-                .description("Log-ins by credential and result")
+                .description("Logins by credential and result")
                 .tag("method", method.wireName())
                 .tag("result", result)
                 .register(meters.registry());

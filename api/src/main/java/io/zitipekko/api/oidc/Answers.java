@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionException;
 public final class Answers {
     private static final String TEXT = "text/plain; charset=utf-8";
 
-    public static final String BUSY = "Too many people are logging in. Try again in a moment.";
+    public static final String BUSY = "Too many logins are in progress. Try again in a moment.";
 
     private Answers() {}
 
@@ -101,8 +101,8 @@ public final class Answers {
     private static ApiResponse refusal(RequestContext request, OidcException refusal) {
         return ResponseFormat.isPage(request)
                 ? LoginPage.notice(
-                                "This request cannot be used",
-                                "The application made a mistake: " + refusal.getMessage())
+                                "Invalid request",
+                                "The application sent an invalid request: " + refusal.getMessage())
                         .answer(400)
                 : error(400, refusal);
     }

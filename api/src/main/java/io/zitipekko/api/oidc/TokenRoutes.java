@@ -46,7 +46,7 @@ final class TokenRoutes {
             case TOKEN_EXCHANGE -> exchange(client(request, parameters, issuer), parameters);
             // OpenZiti names this grant in its discovery, but has no client that may use it.
             case "client_credentials" ->
-                throw new OidcException(Code.UNAUTHORIZED_CLIENT, "no client may log in by itself");
+                throw new OidcException(Code.UNAUTHORIZED_CLIENT, "the client_credentials grant is not supported");
             default -> throw new OidcException(Code.UNSUPPORTED_GRANT_TYPE, "the grant_type is not supported");
         };
     }

@@ -40,7 +40,7 @@ final class QueryCompiler<E> {
             Symbol<E> symbol =
                     table.find(name).orElseThrow(() -> InvalidQueryException.sort("unknown symbol '" + name + "'"));
             if (!(symbol instanceof Symbol.Scalar<E> scalar) || !scalar.sortable()) {
-                throw InvalidQueryException.sort("'" + name + "' cannot be sorted by");
+                throw InvalidQueryException.sort("cannot sort by '" + name + "'");
             }
             if (out.size() < MAX_SORT_FIELDS) {
                 out.add(new SortField<>(name, scalar, field.DESC() != null));
@@ -110,7 +110,7 @@ final class QueryCompiler<E> {
         }
         if (context instanceof FilterParser.MembershipContext in) {
             if (in.NOT() != null && in.WS(1).getText().length() != 1) {
-                throw InvalidQueryException.filter("'not in' is written with exactly one blank");
+                throw InvalidQueryException.filter("'not in' must be written with exactly one space");
             }
             List<Literal> values = in.literal().stream().map(Literal::of).toList();
             Filter<E> found = leaf(in.lhs(), type -> Operations.in(type, values));

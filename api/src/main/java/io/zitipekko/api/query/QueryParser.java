@@ -60,7 +60,7 @@ public final class QueryParser {
 
     private static void checkShape(List<Token> tokens, InvalidQueryException.Part part) {
         if (tokens.size() > MAX_TOKENS) {
-            throw new InvalidQueryException(part, tokens.size() + " words (expected: at most " + MAX_TOKENS + ")");
+            throw new InvalidQueryException(part, tokens.size() + " tokens (expected: at most " + MAX_TOKENS + ")");
         }
         int depth = 0;
         for (Token token : tokens) {

@@ -62,13 +62,14 @@ final class SearchTime implements AutoCloseable {
     private void look() {
         long now = System.nanoTime();
         if (now - end >= 0) {
-            throw new TooSlowException("the search took more than " + time.toSeconds()
+            throw new TooSlowException("the query took more than " + time.toSeconds()
                     + " s: use a filter with fewer terms, or sort by fewer fields");
         }
         if (!isSlow && now - quickUntil >= 0) {
             if (!slow.tryAcquire()) {
                 throw new TooSlowException(
-                        "too many slow searches at a time: use a filter with fewer terms, sort by fewer fields, or try again later");
+                        "too many slow queries at once: use a filter with fewer terms, sort by fewer"
+                                + " fields, or try again later");
             }
             isSlow = true;
         }

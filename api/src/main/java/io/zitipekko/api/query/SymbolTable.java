@@ -117,7 +117,7 @@ public final class SymbolTable<E> {
 
         private Builder<E> add(String name, Symbol<E> symbol) {
             if (symbols.put(name, symbol) != null) {
-                throw new IllegalArgumentException("symbol '" + name + "' (is there already)");
+                throw new IllegalArgumentException("symbol '" + name + "' (already registered)");
             }
             return this;
         }

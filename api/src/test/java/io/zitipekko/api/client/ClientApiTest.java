@@ -488,7 +488,7 @@ class ClientApiTest {
                         .json()
                         .at("/error/cause/message")
                         .asText())
-                .isEqualTo("the value of 'serviceId' has another type");
+                .isEqualTo("the value of 'serviceId' has the wrong type");
     }
 
     @Test

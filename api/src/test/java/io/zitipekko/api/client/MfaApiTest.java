@@ -158,10 +158,10 @@ class MfaApiTest {
             assertThat(client.post("/authenticate/mfa", code(app.code(0)))
                             .response()
                             .body())
-                    .contains("MFA_INVALID_TOKEN", "5 wrong codes were given in a row");
+                    .contains("MFA_INVALID_TOKEN", "5 wrong codes in a row");
         }
-        assertThat(told).hasSize(6).startsWith("wrong one-time password");
-        assertThat(told.get(5)).startsWith("too many wrong one-time passwords");
+        assertThat(told).hasSize(6).startsWith("wrong TOTP code");
+        assertThat(told.get(5)).startsWith("too many wrong TOTP codes");
     }
 
     @Test

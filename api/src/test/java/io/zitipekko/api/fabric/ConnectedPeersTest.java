@@ -29,7 +29,7 @@ class ConnectedPeersTest {
     @Test
     void anInspectionTellsThePositionOfEachControllerInReach() {
         ClusterMembership.ListedMember away = new ClusterMembership.ListedMember(
-                "ctrl-4", "tls:ctrl-4:1280", true, false, "v2", false, false, 7, "", "out of reach");
+                "ctrl-4", "tls:ctrl-4:1280", true, false, "v2", false, false, 7, "", "unreachable");
         ManagementWorld world = new ManagementWorld(Optional.of(
                 new Listed(List.of(member("ctrl-1", true), member("ctrl-2", false), member("ctrl-3", false), away))));
         try {

@@ -344,7 +344,7 @@ class FabricApiTest {
                 .json();
 
         assertThat(json.get("success").asBoolean()).isFalse();
-        assertThat(json.get("errors").toString()).contains("ask fewer routers");
+        assertThat(json.get("errors").toString()).contains("inspect fewer routers");
         assertThat(json.get("values").findValuesAsText("appId")).containsExactly("ctrl-1");
     }
 

@@ -168,7 +168,7 @@ class ControllerMetricsTest {
 
         @Override
         public Optional<String> fault() {
-            return Optional.of("no controller leads");
+            return Optional.of("no Raft leader");
         }
 
         @Override

@@ -156,7 +156,7 @@ class LoginFactorTest {
         assertThat(told)
                 .extracting(
                         AuthenticationEvent::eventType, AuthenticationEvent::reason, AuthenticationEvent::remoteAddress)
-                .containsExactly(tuple("fail", "wrong one-time password", "127.0.0.1"));
+                .containsExactly(tuple("fail", "wrong TOTP code", "127.0.0.1"));
         assertThat(wrong.status()).isEqualTo(400);
         assertThat(wrong.json().get("code").asText()).isEqualTo("INVALID TOTP CODE");
         assertThat(person.redeem(person.code(json("POST", "/oidc/login/totp", next, code(url, 1))))

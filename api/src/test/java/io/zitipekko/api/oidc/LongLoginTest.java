@@ -166,7 +166,7 @@ class LongLoginTest {
 
         world.ahead = Duration.ofMinutes(11);
 
-        assertThat(person.get(page, LoginClient.BROWSER).response().body()).contains("This log-in has ended");
+        assertThat(person.get(page, LoginClient.BROWSER).response().body()).contains("This login has expired");
     }
 
     private static void assertRefused(Answer answer, String reason) {

@@ -285,7 +285,7 @@ class OidcApiTest {
 
             assertThat(page.status()).isEqualTo(403);
             assertThat(page.response().body())
-                    .contains("This log-in was begun elsewhere")
+                    .contains("This login was started elsewhere")
                     .doesNotContain("<form");
             assertThat(loggedIn.status()).isEqualTo(403);
             assertThat(other.get("/oidc/authorize/callback?id=" + id).parameter("code"))
@@ -350,10 +350,10 @@ class OidcApiTest {
         Answer wrong = person.get("/oidc/authorize?client_id=nobody", browser);
 
         assertThat(bookmarked.response().body())
-                .contains("This log-in has ended")
+                .contains("This login has expired")
                 .doesNotContain("<form");
         assertThat(late.status()).isEqualTo(401);
-        assertThat(late.response().body()).contains("This log-in has ended");
+        assertThat(late.response().body()).contains("This login has expired");
         assertThat(wrong.status()).isEqualTo(400);
         assertThat(wrong.response().body()).contains("<html", "client not found");
         assertThat(person.get("/oidc/logged-out", browser).response().body()).contains("You are logged out");

@@ -91,7 +91,7 @@ public final class MfaRoutes {
         OidcClaims access = caller.byToken()
                 .flatMap(AuthenticatedSession::access)
                 .orElseThrow(() ->
-                        ApiError.of("INVALID_BACKING_TOKEN_TYPE", 400, "The API session was not opened by a token"));
+                        ApiError.of("INVALID_BACKING_TOKEN_TYPE", 400, "The API session was not authenticated with a token"));
         String code = codeOfBody(request);
         demandEnrollment(caller);
         CompletionStage<Boolean> checked = caller.byToken()
@@ -239,8 +239,8 @@ public final class MfaRoutes {
                 .map(mfa -> wrongCode()
                         .because(
                                 "UNHANDLED",
-                                mfa.wrongCodes() + " wrong codes were given in a row: the next is looked at from "
-                                        + Json.date(Objects.requireNonNull(mfa.pausedUntil())) + " on"))
+                                mfa.wrongCodes() + " wrong codes in a row: codes are refused until "
+                                        + Json.date(Objects.requireNonNull(mfa.pausedUntil()))))
                 .orElseGet(MfaRoutes::wrongCode);
     }
 

@@ -40,7 +40,7 @@ final class InspectedRouter {
     static JsonNode value(Inspection answer, String name, String list) {
         JsonNode entries = whole(answer, name).path(list);
         if (entries.path(0).isTextual()) {
-            throw new IllegalStateException("the router is older and does not describe its " + name);
+            throw new IllegalStateException("the router runs an older version and does not report its " + name);
         }
         return entries;
     }
@@ -51,13 +51,13 @@ final class InspectedRouter {
         if (text == null) {
             throw new IllegalStateException(
                     answer.errors().isEmpty()
-                            ? "the router does not tell its " + name
+                            ? "the router did not report its " + name
                             : String.join(", ", answer.errors()));
         }
         try {
             return Json.mapper().readTree(text);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the router's " + name + " are no JSON", e);
+            throw new IllegalStateException("the router's " + name + " are not JSON", e);
         }
     }
 }

@@ -178,7 +178,7 @@ final class TerminatorValidation implements ManagementRequest {
         try {
             return ValidateTerminatorsV2Response.parseFrom(answer.bodyBytes()).getStatesMap();
         } catch (InvalidProtocolBufferException e) {
-            throw new CompletionException("the router's answer cannot be decoded", e);
+            throw new CompletionException("the router's response cannot be decoded", e);
         }
     }
 
@@ -189,7 +189,7 @@ final class TerminatorValidation implements ManagementRequest {
             RouterTerminatorState state = states.get(terminator.id().value());
             if (state == null) {
                 judged.add(CompletableFuture.completedFuture(
-                        describe(terminator, TerminatorState.UNKNOWN, false, "the router has not decided")));
+                        describe(terminator, TerminatorState.UNKNOWN, false, "the router returned no result")));
             } else if (state.getValid()) {
                 judged.add(CompletableFuture.completedFuture(describe(
                         terminator,

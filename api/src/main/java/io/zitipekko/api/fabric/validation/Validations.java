@@ -46,7 +46,8 @@ public final class Validations {
                                 ManagementContentType.VALIDATE_CONTROL_DIALERS_RESPONSE,
                                 ValidateResponse.newBuilder()
                                         .setMessage(controllerId
-                                                + ": controller dialer is not enabled: here routers dial controllers")
+                                                + ": controller dialer is not enabled: in ziti-pekko, routers dial"
+                                                + " controllers")
                                         .build()))));
         return requests;
     }

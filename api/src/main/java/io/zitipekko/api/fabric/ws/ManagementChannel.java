@@ -76,7 +76,7 @@ final class ManagementChannel {
     }
 
     private static Throwable logged(Throwable failure) {
-        LOG.info("a management channel is closed, because its client sent {}", failure.getMessage());
+        LOG.info("closing a management channel because its client sent {}", failure.getMessage());
         return failure;
     }
 
@@ -108,7 +108,7 @@ final class ManagementChannel {
         decoder.feed(frame);
         io.zitipekko.transport.channel.Message message = decoder.next();
         if (message == null) {
-            throw new FramingException("a websocket message of " + frame.size() + " bytes that ends within a frame");
+            throw new FramingException("a websocket message of " + frame.size() + " bytes with a truncated frame");
         }
         return List.of(message);
     }

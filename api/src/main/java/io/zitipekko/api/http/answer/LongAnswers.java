@@ -16,8 +16,8 @@ public final class LongAnswers {
         return ApiErrors.tooManyRequests()
                 .because(
                         "UNHANDLED",
-                        "no memory for an answer of " + bytes
-                                + " bytes or more, because others need it for long answers: try again later, or ask for shorter"
-                                + " lists, with limit and offset");
+                        "not enough memory for a response of " + bytes
+                                + " bytes or more while other large responses are in progress: try again later, or"
+                                + " request shorter lists, with limit and offset");
     }
 }

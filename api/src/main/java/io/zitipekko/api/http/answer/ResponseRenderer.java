@@ -122,7 +122,7 @@ public final class ResponseRenderer {
                                         ApiError.of(
                                                 "UPGRADE_REQUIRED",
                                                 400,
-                                                "This path is a websocket: send the headers of an upgrade"),
+                                                "This path is a websocket: send an upgrade request"),
                                         "")),
                         request));
     }

@@ -150,7 +150,7 @@ public final class CaResource extends EntityResource<Ca> {
 
     private static ApiError onlyAdministrators() {
         return ApiErrors.unauthorized()
-                .because("UNHANDLED", "only administrators decide which certificates log in or enroll identities");
+                .because("UNHANDLED", "only administrators can control which certificates authenticate or enroll identities");
     }
 
     private static Fingerprint fingerprint(String pem) {
@@ -166,7 +166,7 @@ public final class CaResource extends EntityResource<Ca> {
         }
         if (certificates.get(0).getBasicConstraints() < 0) {
             throw ApiError.of("CERTIFICATE_IS_NOT_CA", 400, "The certificate is not a CA certificate")
-                    .because("certPem", "its basic constraints do not say that it is one", null);
+                    .because("certPem", "its basic constraints do not mark it as a CA", null);
         }
         return Fingerprint.of(certificates.get(0));
     }

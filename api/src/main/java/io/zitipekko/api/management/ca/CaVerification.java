@@ -26,10 +26,10 @@ final class CaVerification {
     /** @throws ApiError if the proof is invalid; it says why */
     static void check(Ca ca, byte[] body, Instant now) {
         if (ca.verified()) {
-            throw ApiError.of("CA_ALREADY_VERIFIED", 409, "The certificate authority has been verified already");
+            throw ApiError.of("CA_ALREADY_VERIFIED", 409, "The CA has already been verified");
         }
         if (body.length == 0) {
-            throw ApiErrors.couldNotParseBody("the body is empty (expected: a certificate as PEM)");
+            throw ApiErrors.couldNotParseBody("the body is empty (expected: a PEM certificate)");
         }
         X509Certificate proof = certificate(new String(body, StandardCharsets.UTF_8));
         String name = CertificateNames.commonName(proof);
@@ -42,7 +42,7 @@ final class CaVerification {
         try {
             LeafVerifier.verify(new PresentedCertificates(List.of(proof)), anchor, now);
         } catch (UntrustedPeerException e) {
-            throw refusal("CERTIFICATE_FAILED_VALIDATION", "The certificate was not issued by this authority")
+            throw refusal("CERTIFICATE_FAILED_VALIDATION", "The certificate was not issued by this CA")
                     .because("certificate", String.valueOf(e.getMessage()), null);
         }
     }
@@ -50,7 +50,7 @@ final class CaVerification {
     private static X509Certificate certificate(String pem) {
         List<PemBlock> blocks = PemBlock.readAll(pem);
         if (blocks.isEmpty()) {
-            throw ApiErrors.couldNotParseBody("the body is no PEM (expected: a certificate as PEM)");
+            throw ApiErrors.couldNotParseBody("the body is not PEM (expected: a PEM certificate)");
         }
         if (!blocks.get(0).type().equals("CERTIFICATE")) {
             throw refusal("EXPECTED_PEM_CERTIFICATE", "The PEM block is not of type CERTIFICATE");
@@ -62,7 +62,7 @@ final class CaVerification {
         try {
             return Pem.certificate(der);
         } catch (InvalidIdentityException e) {
-            throw refusal("COULD_NOT_PARSE_DER_BLOCK", "The PEM block holds no certificate");
+            throw refusal("COULD_NOT_PARSE_DER_BLOCK", "The PEM block contains no certificate");
         }
     }
 

@@ -111,8 +111,8 @@ public final class AuthPolicyResource extends EntityResource<AuthPolicy> {
                             .because(
                                     "UNHANDLED",
                                     "identity '" + identity.id()
-                                            + "' logs in by this policy and has rights that the caller lacks: ask an"
-                                            + " administrator, or create another policy");
+                                            + "' uses this policy and has permissions that the caller lacks: ask"
+                                            + " an administrator, or create another policy");
                 });
     }
 
@@ -164,7 +164,7 @@ public final class AuthPolicyResource extends EntityResource<AuthPolicy> {
         if (length > PasswordHashing.LONGEST) {
             throw ApiErrors.couldNotValidate(
                     LENGTH,
-                    LENGTH + " in body should be at most " + PasswordHashing.LONGEST + ": no password is longer",
+                    LENGTH + " in body should be at most " + PasswordHashing.LONGEST + ", the maximum password length",
                     length);
         }
         return (int) Math.max(PasswordHashing.SHORTEST, length);

@@ -118,7 +118,7 @@ public final class AuthenticatorResource extends EntityResource<Authenticator> {
             throw ApiError.of(
                     "MAX_AUTHENTICATOR_METHODS_REACHED",
                     409,
-                    "The identity has an authenticator of method '" + method + "' already");
+                    "The identity already has an authenticator with method '" + method + "'");
         }
         String id = context.ids().next();
         Entity.Meta meta = fields.meta(request.now());

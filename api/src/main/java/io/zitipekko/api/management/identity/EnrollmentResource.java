@@ -196,8 +196,8 @@ public final class EnrollmentResource extends EntityResource<Enrollment> {
         boolean exists = view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.value()).stream()
                 .anyMatch(other -> other.method().equals(method) && Orphans.stands(view, Enrollments.TYPE, other));
         if (exists) {
-            throw ApiError.of("ENROLLMENT_EXISTS", 409, "The identity has an enrollment of that method already")
-                    .because("method", "an enrollment of this method exists", method);
+            throw ApiError.of("ENROLLMENT_EXISTS", 409, "The identity already has an enrollment with that method")
+                    .because("method", "an enrollment with this method exists", method);
         }
     }
 
@@ -214,7 +214,7 @@ public final class EnrollmentResource extends EntityResource<Enrollment> {
             return IdentityEnrollment.authority(id, context.model().view());
         } catch (ApiError e) {
             throw e.status() == 404
-                    ? ApiErrors.couldNotValidate("caId", "no certificate authority has that id", id)
+                    ? ApiErrors.couldNotValidate("caId", "no CA has that id", id)
                     : e;
         }
     }

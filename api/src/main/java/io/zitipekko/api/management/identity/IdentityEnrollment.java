@@ -51,7 +51,7 @@ final class IdentityEnrollment {
      */
     static CaId authority(String id, ModelView view) {
         return view.get(Cas.TYPE, Fields.id("caId", id, CaId::new)).map(Ca::id).orElseThrow(() -> ApiErrors.notFound()
-                .because("caId", "no certificate authority has that id", id));
+                .because("caId", "no CA has that id", id));
     }
 
     private static Change put(Enrollment enrollment) {

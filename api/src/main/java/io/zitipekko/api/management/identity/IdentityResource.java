@@ -97,7 +97,7 @@ public final class IdentityResource extends EntityResource<Identity> {
                 && type.equals("Router")
                 && before != null
                 && !before.type().equals(type)) {
-            throw ApiErrors.couldNotValidate("type", "identities of routers are made with their routers", type);
+            throw ApiErrors.couldNotValidate("type", "router identities are created with their routers", type);
         }
         return IdentityBuilder.builder()
                 .id(new IdentityId(id))
@@ -205,7 +205,7 @@ public final class IdentityResource extends EntityResource<Identity> {
 
     static ApiError hasMoreRights() {
         return ApiErrors.unauthorized()
-                .because("UNHANDLED", "this identity or router has rights that the caller lacks: ask an administrator");
+                .because("UNHANDLED", "this identity or router has permissions that the caller lacks: ask an administrator");
     }
 
     /**

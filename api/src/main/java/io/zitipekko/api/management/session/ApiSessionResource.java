@@ -87,6 +87,6 @@ public final class ApiSessionResource extends EntityResource<ApiSession> {
     /** Never called. Only a log-in opens an API session. */
     @Override
     protected ApiSession read(Fields<ApiSession> fields, String id, Instant now) {
-        throw new UnsupportedOperationException("API sessions are made by logging in");
+        throw new UnsupportedOperationException("API sessions are created by logging in");
     }
 }

@@ -114,6 +114,6 @@ public final class RevocationResource extends EntityResource<Revocation> {
     /** Never called. {@code revoke} reads the bodies. */
     @Override
     protected Revocation read(Fields<Revocation> fields, String id, Instant now) {
-        throw new UnsupportedOperationException("revocations are made by revoking");
+        throw new UnsupportedOperationException("revocations are created by revoking");
     }
 }

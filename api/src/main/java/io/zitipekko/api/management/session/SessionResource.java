@@ -111,6 +111,6 @@ public final class SessionResource extends EntityResource<Session> {
     /** Never called. Only the client API opens a service session. */
     @Override
     protected Session read(Fields<Session> fields, String id, Instant now) {
-        throw new UnsupportedOperationException("sessions are made by the client API");
+        throw new UnsupportedOperationException("sessions are created through the client API");
     }
 }

@@ -173,7 +173,7 @@ public final class ExternalJwtSignerResource extends EntityResource<ExternalJwtS
                         .equals(after);
         if (!harmless) {
             throw ApiErrors.unauthorized()
-                    .because("UNHANDLED", "only administrators decide which tokens log in identities");
+                    .because("UNHANDLED", "only administrators can control which tokens authenticate identities");
         }
     }
 

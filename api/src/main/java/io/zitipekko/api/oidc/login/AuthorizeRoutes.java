@@ -128,7 +128,7 @@ public final class AuthorizeRoutes {
                         "error",
                         "interaction_required",
                         "error_description",
-                        "the log-in is not complete",
+                        "the login is not complete",
                         "state",
                         state)));
         return ResponseFormat.isPage(request) ? context.browser().forget(begun.get(), answer) : answer;

@@ -103,6 +103,6 @@ public final class LoginBrowser {
 
     private static ApiError elsewhere() {
         return ApiError.of(
-                "LOGIN_BEGUN_ELSEWHERE", 403, "the log-in was begun by another browser or site: begin it here");
+                "LOGIN_BEGUN_ELSEWHERE", 403, "this login was started by another browser or site: start it again here");
     }
 }

@@ -100,7 +100,7 @@ public final class LoginRoutes {
             throw ApiErrors.couldNotValidate("csrPem", "at most " + LONGEST_CSR + " characters", null);
         }
         if (csr != null && ResponseFormat.isPage(request)) {
-            throw ApiErrors.couldNotValidate("csrPem", "browsers get no certificate: accept application/json", null);
+            throw ApiErrors.couldNotValidate("csrPem", "certificates are not issued to browsers: accept application/json", null);
         }
         return new Logins.Accompanied(body.details(), request.bearers(), csr);
     }
@@ -125,7 +125,7 @@ public final class LoginRoutes {
                         : ApiErrors.invalidAuth();
         if (ResponseFormat.by(request) == ResponseFormat.PAGE) {
             return page.of(id, context.redirectUri(id))
-                    .saying(busy ? Answers.BUSY : "That did not work. Check what you entered, then try again.")
+                    .saying(busy ? Answers.BUSY : "Login failed. Check your credentials, then try again.")
                     .answer(refusal.status());
         }
         throw refusal;

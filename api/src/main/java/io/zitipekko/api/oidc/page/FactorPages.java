@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** The pages that ask for a one-time password, or set up an authenticator app. */
 public final class FactorPages {
-    private static final String TITLE = "One more step";
+    private static final String TITLE = "Multi-factor authentication";
     private static final String CODE = "<label>Code<input name=\"code\" inputmode=\"numeric\" maxlength=\"13\""
             + " autocomplete=\"one-time-code\" autofocus required></label>";
 
@@ -19,7 +19,7 @@ public final class FactorPages {
     /** Asks for a code of the authenticator app. */
     public static LoginPage code() {
         return LoginPage.form(
-                TITLE, "/oidc/login/totp", "<p>Enter the code that your authenticator app shows.</p>" + CODE, "Log in");
+                TITLE, "/oidc/login/totp", "<p>Enter the code from your authenticator app.</p>" + CODE, "Log in");
     }
 
     /** Says that the identity needs an authenticator app. */
@@ -27,7 +27,7 @@ public final class FactorPages {
         return LoginPage.form(
                 TITLE,
                 "/oidc/login/totp/enroll",
-                "<p>This network asks for the code of an authenticator app, and you have none yet.</p>",
+                "<p>This network requires an authenticator app, and you have not set one up yet.</p>",
                 "Set up an app");
     }
 
@@ -42,10 +42,10 @@ public final class FactorPages {
         return LoginPage.form(
                 "Set up your app",
                 "/oidc/login/totp/enroll/verify",
-                "<p>Scan this with your authenticator app:</p><img width=\"256\" height=\"256\" alt=\"QR code\""
-                        + " src=\"data:image/png;base64," + image + "\"><p>Or enter this key there:<br><code>"
-                        + LoginPage.escaped(key(provisioningUrl))
-                        + "</code></p><p>Keep these codes for the day when you lose the app:<br><code>"
+                "<p>Scan this with your authenticator app:</p><img width=\"256\" height=\"256\" alt=\"QR"
+                        + " code\" src=\"data:image/png;base64," + image
+                        + "\"><p>Or enter this key manually:<br><code>" + LoginPage.escaped(key(provisioningUrl))
+                        + "</code></p><p>Save these recovery codes in case you lose the app:<br><code>"
                         + LoginPage.escaped(String.join(" ", recoveryCodes)) + "</code></p>" + CODE,
                 "Log in");
     }

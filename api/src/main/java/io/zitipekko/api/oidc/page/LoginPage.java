@@ -59,15 +59,16 @@ public final class LoginPage {
     /** Says that this log-in cannot continue, for example because it began too long ago. */
     public static LoginPage ended() {
         return notice(
-                "This log-in has ended",
-                "It took too long, or was finished before. Go back to your application and log in again.");
+                "This login has expired",
+                "It took too long, or was already completed. Go back to your application and log in again.");
     }
 
     /** Says that this browser cannot complete the log-in, because somebody may have sent its address to this person. */
     public static LoginPage begunElsewhere() {
         return notice(
-                "This log-in was begun elsewhere",
-                "Whoever began it would get your access. Go to your application and log in from there. This browser must accept cookies from this address.");
+                "This login was started elsewhere",
+                "Continuing would give your access to whoever started it. Go to your application and log"
+                        + " in from there. This browser must accept cookies from this address.");
     }
 
     /**
@@ -80,8 +81,9 @@ public final class LoginPage {
         return form(
                 "Log in",
                 "/oidc/login/username",
-                "<label>User name<input name=\"username\" autocomplete=\"username\" autocapitalize=\"none\""
-                        + " spellcheck=\"false\" value=\"" + escaped(username) + "\"" + (first ? FOCUS : "")
+                "<label>Username<input name=\"username\" autocomplete=\"username\""
+                        + " autocapitalize=\"none\" spellcheck=\"false\" value=\"" + escaped(username) + "\""
+                        + (first ? FOCUS : "")
                         + " required></label><label>Password<input name=\"password\" type=\"password\""
                         + " autocomplete=\"current-password\"" + (first ? "" : FOCUS) + " required></label>",
                 "Log in");
@@ -92,8 +94,8 @@ public final class LoginPage {
         return form(
                 "Log in",
                 "/oidc/login/cert",
-                "<p>The certificate of this browser shows who you are.</p>",
-                "Log in with the certificate");
+                "<p>Your browser's client certificate identifies you.</p>",
+                "Log in with your certificate");
     }
 
     /** Says that only programs log in this way, because browsers do not send tokens by themselves. */
@@ -101,7 +103,8 @@ public final class LoginPage {
         return form(
                 "Log in",
                 "/oidc/login/ext-jwt",
-                "<p>Your application sends a token of your identity provider to this address. Go back to it.</p>",
+                "<p>Your application must send a token from your identity provider to this address. Go"
+                        + " back to your application.</p>",
                 "Try again");
     }
 

@@ -353,7 +353,7 @@ class ApiServerTest {
         });
         assertThat(told.get(0).subject()).startsWith("identity ");
         assertThat(told.get(0).reason()).contains("permission");
-        assertThat(told.get(1).subject()).isEqualTo("nobody known");
+        assertThat(told.get(1).subject()).isEqualTo("unauthenticated client");
         assertThat(told.get(1).reason()).contains("no such session");
     }
 
