@@ -37,7 +37,7 @@ final class IdentityJson {
             // The parser's message quotes the text, which contains a private key.
             throw new IllegalArgumentException(
                     e.getLocation() == null
-                            ? "not JSON that can be read (nested too deep, or with a too long number)"
+                            ? "unreadable JSON (nested too deeply, or a number is too long)"
                             : "not JSON (line " + e.getLocation().getLineNr() + ")");
         }
         if (!(root instanceof ObjectNode object)) {

@@ -41,7 +41,7 @@ final class IdentityKeyStore {
             bytes = in.readNBytes(IdentityJson.MAX_BYTES + 1);
         }
         if (bytes.length > IdentityJson.MAX_BYTES) {
-            throw new IOException("it has more than " + IdentityJson.MAX_BYTES + " bytes: is it the right file?");
+            throw new IOException("it is larger than " + IdentityJson.MAX_BYTES + " bytes: is it the right file?");
         }
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");

@@ -202,7 +202,7 @@ final class StoredIdentity implements RenewedCertificates {
                 putControllers(present, removed);
             }
         } catch (IOException | IllegalArgumentException e) {
-            LOG.debug("the present controllers are not in {}: {}", file, Explanation.of(e));
+            LOG.debug("could not save the current controllers to {}: {}", file, Explanation.of(e));
         }
     }
 
@@ -273,7 +273,7 @@ final class StoredIdentity implements RenewedCertificates {
         if (IdentityJson.field(root, "id") instanceof ObjectNode id) {
             return id;
         }
-        throw new IOException("the identity file has no 'id' any more");
+        throw new IOException("the identity file no longer has an 'id'");
     }
 
     private static @Nullable String value(ObjectNode root, String field) throws IOException {

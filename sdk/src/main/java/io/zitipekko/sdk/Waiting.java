@@ -37,7 +37,7 @@ public final class Waiting {
                 return;
             }
         }
-        log.warn("{}, trying again: {}", subject, reason);
+        log.warn("{}, retrying: {}", subject, reason);
     }
 
     /** Like {@link #because(String)}, with an explanation of this failure. */

@@ -262,8 +262,8 @@ public final class ZitiContext {
     private static Identity loaded(ZitiIdentityFile identity, ZitiOptions options) {
         return Identity.load(identity.identityConfig()
                         .orElseThrow(() -> new IllegalArgumentException(
-                                "the identity has no certificate (expected: one, or other credentials"
-                                        + " to log in with)")))
+                                "the identity has no certificate (expected: a certificate, or other"
+                                        + " credentials to log in with)")))
                 .withClock(options.clock());
     }
 
@@ -419,7 +419,7 @@ public final class ZitiContext {
                 Throwable cause = ZitiException.unwrapped(failure);
                 throw cause instanceof LoginException refused
                         ? refused
-                        : new ZitiException("log-in failed: " + cause.getMessage(), cause);
+                        : new ZitiException("login failed: " + cause.getMessage(), cause);
             }
             return this;
         });

@@ -76,7 +76,8 @@ public record ZitiIdentityFile(
         if (IdentityKeyStore.is(file)) {
             throw new IllegalArgumentException(
                     "identity file " + file
-                            + " is a key store: read it with ZitiIdentityFile.read(file, password), and write it as identity file");
+                            + " is a key store: read it with ZitiIdentityFile.read(file, password), and write it"
+                            + " as an identity file");
         }
         String text = SavedText.read(file, IdentityJson.MAX_BYTES);
         try {

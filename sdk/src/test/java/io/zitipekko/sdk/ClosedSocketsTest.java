@@ -129,7 +129,7 @@ class ClosedSocketsTest {
 
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThatThrownBy(() -> program.dial("upload"))
                 .isInstanceOf(SocketException.class)
-                .hasMessageContaining("log-in of these sockets is closed"));
+                .hasMessageContaining("login of these sockets is closed"));
         // New sockets are refused first, then the context closes.
         await().untilAsserted(() -> assertThat(program.context().apiSession()).failsWithin(Duration.ofSeconds(60)));
     }

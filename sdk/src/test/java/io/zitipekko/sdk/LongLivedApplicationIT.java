@@ -259,7 +259,7 @@ class LongLivedApplicationIT {
                 .run(kit.system()));
 
         assertThatThrownBy(() -> roundTrip(connect(), "echo", DialOptions.DEFAULTS))
-                .hasMessageContaining("the application did not answer in time");
+                .hasMessageContaining("the application did not respond in time");
         assertThat(taken).isDone();
     }
 
@@ -273,7 +273,7 @@ class LongLivedApplicationIT {
         controller.tokens.clear();
 
         for (int i = 0; i < 5; i++) {
-            assertThatThrownBy(() -> get(ziti.services())).hasMessageContaining("log-in failed");
+            assertThatThrownBy(() -> get(ziti.services())).hasMessageContaining("login failed");
         }
 
         assertThat(controller.requests.stream().filter("POST /authenticate"::equals))
@@ -287,10 +287,10 @@ class LongLivedApplicationIT {
         CompletionStage<ZitiContext> connected =
                 ZitiContext.connectWhenReachable(kit.system(), keys.clientFile(controller.uri()), FAST);
         assertThatThrownBy(() -> get(ZitiContext.connect(kit.system(), keys.clientFile(controller.uri()), FAST)))
-                .hasMessageContaining("cannot be asked")
+                .hasMessageContaining("request to controller")
                 .cause()
                 .hasFieldOrPropertyWithValue("kind", ZitiException.Kind.NO_CONTROLLER)
-                .hasMessageContaining("nothing listens there");
+                .hasMessageContaining("nothing is listening there");
         assertThat(connected.toCompletableFuture()).isNotDone();
 
         controller = new FakeController(keys, port);

@@ -129,7 +129,7 @@ class MissingFactorIT {
         controller.wantsFreshCode = true;
 
         assertThatThrownBy(() -> roundTrip(ziti))
-                .hasMessageContaining("a posture check wants a new one-time password")
+                .hasMessageContaining("a posture check requires a new TOTP code")
                 .hasCauseInstanceOf(LoginException.class)
                 .cause()
                 .extracting(failure -> ((LoginException) failure).reason())

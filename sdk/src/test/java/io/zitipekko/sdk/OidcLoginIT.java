@@ -245,7 +245,7 @@ class OidcLoginIT {
                         FAST)))
                 .cause()
                 .isInstanceOf(LoginException.class)
-                .hasMessageContaining("user name or password is wrong");
+                .hasMessageContaining("wrong username or password");
     }
 
     @Test
@@ -276,7 +276,7 @@ class OidcLoginIT {
         controller.offersOidc = false;
 
         assertThatThrownBy(() -> connect(FAST.withLogin(LoginOptions.DEFAULTS.withKind(LoginKind.OIDC))))
-                .hasMessageContaining("does not offer OIDC");
+                .hasMessageContaining("does not support OIDC");
     }
 
     @Test

@@ -394,7 +394,7 @@ class ZitiContextIT {
         assertThatThrownBy(() -> roundTrip(dialer, "echo", "x"))
                 .rootCause()
                 .isInstanceOf(ZitiException.class)
-                .hasMessageContaining("dial of service 'echo' by router 'router-1' refused")
+                .hasMessageContaining("dial of service 'echo' through router 'router-1' refused")
                 .hasMessageContaining("has no terminators")
                 .hasMessageContaining("code 1");
         assertThat(router.connects).hasSize(1);

@@ -108,7 +108,7 @@ class ZitiIdentityFileTest {
     void refusesAFileThatIsNestedTooDeep() {
         assertThatThrownBy(() -> ZitiIdentityFile.parse("[".repeat(100_000)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("not JSON");
+                .hasMessageContaining("unreadable JSON");
     }
 
     @Test

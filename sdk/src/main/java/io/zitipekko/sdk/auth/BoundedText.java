@@ -52,7 +52,7 @@ public final class BoundedText implements HttpResponse.BodySubscriber<String> {
                 if (subscription != null) {
                     subscription.cancel();
                 }
-                text.completeExceptionally(new IOException("answer of more than " + limit + " bytes"));
+                text.completeExceptionally(new IOException("response larger than " + limit + " bytes"));
                 return;
             }
             byte[] part = new byte[buffer.remaining()];

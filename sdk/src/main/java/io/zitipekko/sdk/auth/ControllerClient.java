@@ -152,7 +152,7 @@ public final class ControllerClient {
     public CompletionStage<List<URI>> presentControllers(String token) {
         return list("/controllers", token).handle((known, failure) -> {
             if (failure != null) {
-                LOG.debug("the other controllers of the network are unknown: {}", failure.getMessage());
+                LOG.debug("could not list the network's other controllers: {}", failure.getMessage());
                 return List.of();
             }
             List<URI> listed = known.stream()
@@ -309,7 +309,7 @@ public final class ControllerClient {
                 ? cause
                 : new ZitiException(
                         ZitiException.Kind.NO_CONTROLLER,
-                        "controller " + controller.getAuthority() + " cannot be asked: " + Explanation.of(cause),
+                        "request to controller " + controller.getAuthority() + " failed: " + Explanation.of(cause),
                         cause);
     }
 

@@ -125,7 +125,7 @@ public final class IdentityRenewal {
                     } else if (renewed) {
                         pause = FIRST_RETRY;
                         warning.over();
-                        LOG.info("the certificate of {} is renewed, until {}", identity.token(), end());
+                        LOG.info("certificate of {} renewed, valid until {}", identity.token(), end());
                     }
                     busy.set(false);
                 });
@@ -134,7 +134,7 @@ public final class IdentityRenewal {
     private void failed(Throwable failure) {
         notBefore = retryAt(clock.instant(), pause, end());
         pause = pause.multipliedBy(4).compareTo(LONGEST_RETRY) < 0 ? pause.multipliedBy(4) : LONGEST_RETRY;
-        warning.because("the certificate of " + identity.token() + " ends at " + end() + " and is not renewed: "
+        warning.because("the certificate of " + identity.token() + " expires at " + end() + ", and renewal failed: "
                 + failure.getMessage());
     }
 
@@ -170,7 +170,7 @@ public final class IdentityRenewal {
                         : compared(other.get().withClock(clock), own))
                 .exceptionally(failure -> {
                     LOG.debug(
-                            "it is not known yet whether the stored certificate is valid: {}",
+                            "could not yet confirm that the stored certificate is valid: {}",
                             ZitiException.unwrapped(failure).getMessage());
                     return false;
                 });
@@ -209,7 +209,7 @@ public final class IdentityRenewal {
         return blocking(() -> {
             store.keep(valid);
             store.adopt();
-            LOG.info("the stored certificate of {} was not valid any more: the valid one is stored again", own.token());
+            LOG.info("the stored certificate of {} was no longer valid: replaced it with the valid one", own.token());
         });
     }
 
@@ -245,7 +245,7 @@ public final class IdentityRenewal {
                         return CompletableFuture.failedStage(ZitiException.unwrapped(failure));
                     }
                     LOG.debug(
-                            "no controller says whether the certificate must be renewed: {}",
+                            "could not ask a controller whether the certificate must be renewed: {}",
                             ZitiException.unwrapped(failure).getMessage());
                     return CompletableFuture.completedStage(Optional.empty());
                 })
@@ -266,7 +266,7 @@ public final class IdentityRenewal {
             }
         }
         if (due) {
-            throw new ZitiException("the network did not issue it: renew it at its issuer");
+            throw new ZitiException("it was not issued by this network: renew it with its issuer");
         }
         return Optional.empty();
     }

@@ -25,7 +25,7 @@ final class Logout {
                 .thenAccept(failure -> {
                     if (failure != null) {
                         LOG.debug(
-                                "API session {} was not deleted: {}",
+                                "could not delete API session {}: {}",
                                 login.sessionId(),
                                 ZitiException.unwrapped(failure).getMessage());
                     }

@@ -90,7 +90,7 @@ final class ReplacedSession {
                 renewAfter(session.lifetime().dividedBy(2));
             } else if (SessionRefresher.isRefusal(failure)) {
                 LOG.debug(
-                        "API session {} ends with its certificate: {}",
+                        "API session {} will expire with its certificate: {}",
                         session.id(),
                         ZitiException.unwrapped(failure).getMessage());
                 ended = true;

@@ -40,7 +40,7 @@ record RouterCertificates(ControllerClient client, TrustAnchors anchors, Clock c
     private Identity identity(KeyPair keys, JsonNode data) {
         List<X509Certificate> chain = Pem.certificates(data.path("certificate").asText(""));
         if (!chain.get(0).getPublicKey().equals(keys.getPublic())) {
-            throw new ZitiException("the controller's session certificate is for another key than ours");
+            throw new ZitiException("the session certificate from the controller does not match our key");
         }
         return Identity.of(chain, keys.getPrivate(), List.of(), anchors);
     }

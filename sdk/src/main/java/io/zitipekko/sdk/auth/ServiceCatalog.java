@@ -24,9 +24,8 @@ import java.util.stream.Collectors;
 @Internal
 public final class ServiceCatalog {
     private static final String NO_ROUTER =
-            "there is no edge router for it. An edge-router-policy must let this identity use a router, and a"
-                    + " service-edge-router-policy must let the service be reached over the same one, which must be"
-                    + " online";
+            "no edge router is available for it. An edge-router-policy must let this identity use an"
+                    + " online router, and a service-edge-router-policy must allow the service on the same router";
     /** Number of services that are searched for similar names. */
     private static final int SIMILAR_AMONG = 500;
     /** An application may use new services for months. With more than this, all are forgotten. */

@@ -39,7 +39,7 @@ public record ServiceSession(
     static ServiceSession of(Type type, JsonNode data, ApiSession apiSession) {
         String token = data.path("token").asText("");
         if (token.isEmpty()) {
-            throw new IllegalArgumentException("the controller's answer has no service session token");
+            throw new IllegalArgumentException("the controller's response has no service session token");
         }
         return new ServiceSession(
                 data.path("id").asText(""), type, token, EdgeRouterDetail.listOf(data.path("edgeRouters")), apiSession);

@@ -73,7 +73,7 @@ public final class SessionRefresher {
     private final Supplier<Backoff> pauses;
     private final Backoff backoff;
     private final Listener listener;
-    private final Waiting waiting = new Waiting(LOG, "the log-in cannot be kept alive");
+    private final Waiting waiting = new Waiting(LOG, "the API session cannot be refreshed");
     private final RefusedLogin refusal = new RefusedLogin(System::nanoTime);
     private volatile Credentials credentials;
 
@@ -210,7 +210,7 @@ public final class SessionRefresher {
             LOG.debug(
                     "logged in as {}, {}",
                     loggedIn.identityName(),
-                    loggedIn.token().isAccessToken() ? "by OIDC" : "with a stored session");
+                    loggedIn.token().isAccessToken() ? "by OIDC" : "with a legacy session");
             return identity.thenApply(own -> new Held(loggedIn, ApiSession.of(loggedIn, own)));
         });
     }
@@ -259,7 +259,7 @@ public final class SessionRefresher {
     private void logInAgain() {
         session().exceptionally(refused -> {
             LOG.warn(
-                    "log-in with the renewed certificate failed, it is tried again: {}",
+                    "login with the renewed certificate failed, retrying: {}",
                     ZitiException.unwrapped(refused).getMessage());
             schedule(backoff.next(), this::logInAgain);
             return null;
@@ -342,7 +342,7 @@ public final class SessionRefresher {
             }
             if (failure == null) {
                 backoff.reset();
-                waiting.over("the log-in is kept alive again");
+                waiting.over("the API session is being refreshed again");
                 replace(held, kept);
                 scheduleRenewal(kept);
             } else if (isRefusal(failure)) {
@@ -381,7 +381,7 @@ public final class SessionRefresher {
     private CompletionStage<Held> inTheNewWay(Held stored) {
         return logIn().exceptionally(failure -> {
             LOG.warn(
-                    "the controllers offer OIDC, but the log-in by OIDC failed, so the old session stays in use: {}",
+                    "the controllers support OIDC, but OIDC login failed, so the legacy session stays in use: {}",
                     ZitiException.unwrapped(failure).getMessage());
             return stored;
         });

@@ -236,7 +236,7 @@ public final class Dialer {
 
     private CompletionStage<Dialed> connect(Route way, ServiceDetail service, DialOptions options) {
         EdgeChannel channel = way.channel();
-        String what = "dial of service '" + service.name() + "' by router '" + channel.router() + "'";
+        String what = "dial of service '" + service.name() + "' through router '" + channel.router() + "'";
         KeyExchange keys = service.encryptionRequired() ? KeyExchange.generate() : null;
         DataConnection connection = channel.register(id -> new DataConnection(
                 channel,
@@ -254,7 +254,7 @@ public final class Dialer {
             try {
                 if (failure != null) {
                     Throwable cause = ZitiException.unwrapped(failure);
-                    connection.close("dial given up");
+                    connection.close("dial canceled");
                     if (channel.isClosed()) {
                         // The channel was lost, perhaps before this dial, so another channel may work. A router also
                         // closes the channel without a message when it does not know the API session
@@ -287,7 +287,7 @@ public final class Dialer {
             if (reply.contentType() == EdgeContentType.STATE_CLOSED) {
                 throw Refusals.of(what, reply);
             }
-            throw new ZitiException(what + ": answer of type " + reply.contentType() + " (expected: StateConnected)");
+            throw new ZitiException(what + ": response of type " + reply.contentType() + " (expected: StateConnected)");
         }
         Headers headers = reply.headers();
         EdgeConnection connection = connection(dialed, channel, headers, what);
@@ -303,7 +303,7 @@ public final class Dialer {
         byte[] hostKey = headers.bytes(EdgeHeader.PUBLIC_KEY).orElse(null);
         if (hostKey == null) {
             // Never continue in plain text (protocol/02 section 15.5).
-            connection.close("no public key of the host");
+            connection.close("no public key from the host");
             throw ZitiException.refused(
                     what + ": the service requires encryption, but its host sent no public key",
                     EdgeErrorCode.ENCRYPTION_DATA_MISSING,
@@ -312,7 +312,7 @@ public final class Dialer {
         try {
             return new Dialed(info, EdgeConnectionFlow.of(connection, keys.asDialer(hostKey)));
         } catch (RuntimeException e) {
-            connection.close("public key of the host refused");
+            connection.close("the host's public key was refused");
             throw e;
         }
     }

@@ -121,8 +121,8 @@ public final class DataConnection extends EdgeConnection {
         int flags = message.headers().int32(EdgeHeader.FLAGS).orElse(0);
         if ((flags & EdgeFlags.MULTIPART_MSG) != 0) {
             edge.unregister(id());
-            onEnd(new ZitiException(name() + ": the peer sent a multipart message, which was not offered"));
-            edge.sendClosed(id(), "multipart messages were not offered");
+            onEnd(new ZitiException(name() + ": the peer sent a multipart message, which was not negotiated"));
+            edge.sendClosed(id(), "multipart messages were not negotiated");
             return;
         }
         synchronized (this) {

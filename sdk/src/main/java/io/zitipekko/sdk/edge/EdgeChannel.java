@@ -88,7 +88,7 @@ public final class EdgeChannel implements ChannelHandler {
         return channel.request(Lane.HIGH, update, timeout).thenAccept(answer -> {
             if (answer.contentType() != EdgeContentType.UPDATE_TOKEN_SUCCESS) {
                 throw new ZitiException(
-                        "router '" + router + "' refuses the next access token: " + Refusals.text(answer));
+                        "router '" + router + "' refused the refreshed access token: " + Refusals.text(answer));
             }
         });
     }

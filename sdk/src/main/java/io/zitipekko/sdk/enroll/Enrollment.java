@@ -116,9 +116,9 @@ public final class Enrollment {
                 return;
             }
         } catch (InvalidIdentityException e) {
-            throw new ZitiException("the controller's answer holds no certificate", e);
+            throw new ZitiException("the controller's response contains no certificate", e);
         }
-        throw new ZitiException("the controller's certificate is for another key than ours");
+        throw new ZitiException("the certificate from the controller does not match our key");
     }
 
     /**
@@ -255,7 +255,7 @@ public final class Enrollment {
     private static EnrollmentToken parsed(String jwt, String... methods) {
         EnrollmentToken token = EnrollmentToken.parse(jwt);
         if (!List.of(methods).contains(token.method())) {
-            throw new ZitiException("enrollment token of method '" + token.method() + "' (expected: '"
+            throw new ZitiException("enrollment token with method '" + token.method() + "' (expected: '"
                     + String.join("' or '", methods) + "')");
         }
         return token;
@@ -289,7 +289,7 @@ public final class Enrollment {
         HttpAnswer response =
                 send(controllerTrust(token), "GET", uri, List.of(Map.entry("Accept", "application/pkcs7-mime")), null);
         if (response.status() != 200) {
-            throw new ZitiException("the controller at " + uri.getAuthority() + " does not give its CA bundle: HTTP "
+            throw new ZitiException("the controller at " + uri.getAuthority() + " did not send its CA bundle: HTTP "
                     + response.status());
         }
         List<X509Certificate> bundle;
@@ -363,7 +363,7 @@ public final class Enrollment {
             return new HttpsCalls(tls, TIMEOUT, MAX_ANSWER).sendAndWait(method, uri, headers, body);
         } catch (IOException e) {
             throw new ZitiException(
-                    "the controller at " + uri.getAuthority() + " cannot be asked: " + Explanation.of(e), e);
+                    "request to the controller at " + uri.getAuthority() + " failed: " + Explanation.of(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ZitiException("interrupted while enrolling", e);

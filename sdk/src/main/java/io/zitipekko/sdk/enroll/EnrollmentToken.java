@@ -48,7 +48,7 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
             String issuer = Objects.requireNonNullElse(claims.getIssuer(), "");
             URI uri = URI.create(issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer);
             if (!"https".equals(uri.getScheme()) || !ControllerUrl.hasHost(uri)) {
-                throw new ZitiException("enrollment token of issuer '" + issuer + "' (expected: https://host:port)");
+                throw new ZitiException("enrollment token with issuer '" + issuer + "' (expected: https://host:port)");
             }
             return new EnrollmentToken(
                     jwt,
@@ -58,7 +58,7 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
                     Objects.requireNonNullElse(claims.getJWTID(), ""),
                     RootPins.ofClaim(claims.getClaim(RootPins.CLAIM)));
         } catch (ParseException | IllegalArgumentException e) {
-            throw new ZitiException("the enrollment token is not a signed JWT (three parts with dots between)", e);
+            throw new ZitiException("the enrollment token is not a signed JWT (three dot-separated parts)", e);
         }
     }
 
@@ -72,7 +72,8 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
             if (!jwt.verify(verifier(leaf.getPublicKey()))) {
                 throw new ZitiException(
                         "the enrollment token is not signed by the controller at " + issuer.getAuthority()
-                                + ": it is forged, or the controller has a new key since; ask for the token again");
+                                + ": it is forged, or the controller's key has changed since; request the token"
+                                + " again");
             }
         } catch (JOSEException e) {
             throw new ZitiException(
@@ -94,8 +95,8 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
             Instant now = clock.instant();
             if (expires == null || !now.isBefore(expires.toInstant())) {
                 throw new ZitiException("the enrollment token has expired"
-                        + (expires == null ? " (it says no time)" : " at " + expires.toInstant())
-                        + ": ask for a new one");
+                        + (expires == null ? " (it has no expiry time)" : " at " + expires.toInstant())
+                        + ": request a new one");
             }
         } catch (ParseException e) {
             throw new IllegalStateException("the claims were read before", e);

@@ -79,7 +79,7 @@ final class PinnedLeaf {
             }
             if (expected != null && !expected.equals(chain[0])) {
                 throw new CertificateException(
-                        "the controller presented another certificate than the one that signed the token");
+                        "the controller presented a different certificate from the one that signed the token");
             }
             if (host == null || !CertificateNames.covers(chain[0], host)) {
                 throw new CertificateException("the controller's certificate is not for host '" + host + "' but for "

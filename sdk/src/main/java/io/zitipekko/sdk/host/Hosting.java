@@ -295,7 +295,7 @@ final class Hosting implements ServiceBinding {
         backoff.reset();
         withoutCode = false;
         LOG.debug("service {} is bound at router {}", service, router.name());
-        waiting.over("service '" + service + "' is hosted, over router '" + router.name() + "'");
+        waiting.over("service '" + service + "' is hosted through router '" + router.name() + "'");
         if (firstBound.complete(this)) {
             scheduleReview();
         }
@@ -305,7 +305,7 @@ final class Hosting implements ServiceBinding {
                 lost = bound.remove(listener) && !stopped;
             }
             if (lost) {
-                LOG.debug("{}; binding again", reason.getMessage());
+                LOG.debug("{}; rebinding", reason.getMessage());
                 search.reset();
                 scheduleReview();
                 refused(detail, session, reason);

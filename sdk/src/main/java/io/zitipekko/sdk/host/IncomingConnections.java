@@ -154,7 +154,7 @@ public final class IncomingConnections
 
         private void onDial(DialRequest dial) {
             if (waiting.size() >= MAX_WAITING) {
-                dial.channel().refuseDial(dial.message(), "too many dials wait for the application");
+                dial.channel().refuseDial(dial.message(), "too many dials are waiting for the application");
                 return;
             }
             waiting.add(dial);
@@ -190,7 +190,7 @@ public final class IncomingConnections
         if (bindOptions.decidesItself()) {
             long age = System.nanoTime() - dial.request().arrivedNanos();
             Cancellable guard = after(
-                    Math.max(0, MAX_AGE_NANOS - age), () -> dial.refuse("the application did not answer in time"));
+                    Math.max(0, MAX_AGE_NANOS - age), () -> dial.refuse("the application did not respond in time"));
             return new IncomingConnection(
                     dial.request(),
                     Flow.fromMaterializer((materializer, attributes) -> {
@@ -220,7 +220,7 @@ public final class IncomingConnections
         // Data of an unused connection needs memory or blocks the whole channel.
         Cancellable guard = after(
                 TimeUnit.SECONDS.toNanos(IncomingConnection.MATERIALIZE_SECONDS),
-                () -> closing.accept("the application did not take the connection"));
+                () -> closing.accept("the application did not accept the connection"));
         return new IncomingConnection(
                 dial.request(),
                 Flow.fromMaterializer((materializer, attributes) -> {

@@ -73,12 +73,12 @@ final class OpenDial {
      */
     Flow<ByteString, ByteString, NotUsed> accept() {
         if (!answered.compareAndSet(false, true)) {
-            throw new ZitiException("the dial of service '" + dial.service() + "' was answered already");
+            throw new ZitiException("the dial of service '" + dial.service() + "' was already answered");
         }
         try {
             ConnId id = dial.connId()
                     .orElseThrow(() ->
-                            new IllegalArgumentException("no connection id (this host needs routers that give one)"));
+                            new IllegalArgumentException("no connection id (this host needs routers that assign one)"));
             EdgeConnection opened = connection(id);
             Flow<ByteString, ByteString, NotUsed> flow = flow(opened);
             if (!dial.channel().register(id, opened)) {

@@ -73,7 +73,7 @@ final class RouterBinding implements MessageSink {
                 end(Refusals.of(what(), reply));
             } else if (reply.contentType() != EdgeContentType.STATE_CONNECTED) {
                 end(new ZitiException(
-                        what() + ": answer of type " + reply.contentType() + " (expected: StateConnected)"));
+                        what() + ": response of type " + reply.contentType() + " (expected: StateConnected)"));
             } else if (!waits) {
                 confirmed.complete(null);
             }
@@ -143,7 +143,7 @@ final class RouterBinding implements MessageSink {
             channel.sendUnbind(Message.of(EdgeContentType.UNBIND, headers, session.token()));
             channel.sendClosed(id, "close called");
         }
-        end(new ZitiException(what() + " was ended by this application"));
+        end(new ZitiException(what() + " was closed by this application"));
     }
 
     @Override

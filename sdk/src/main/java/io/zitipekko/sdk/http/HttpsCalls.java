@@ -297,13 +297,13 @@ public final class HttpsCalls {
 
     private String text(ResponseBody body) throws IOException {
         if (body.source().request(largestAnswer + 1L)) {
-            throw new IOException("answer of more than " + largestAnswer + " bytes");
+            throw new IOException("response larger than " + largestAnswer + " bytes");
         }
         return body.source().readString(StandardCharsets.UTF_8);
     }
 
     private IOException late() {
-        return new SocketTimeoutException("no whole answer within " + timeout.toMillis() / 1000.0 + " s");
+        return new SocketTimeoutException("no complete response within " + timeout.toMillis() / 1000.0 + " s");
     }
 
     /**
@@ -324,7 +324,7 @@ public final class HttpsCalls {
     private static String reason(Throwable failure) {
         if (failure.getCause() instanceof EOFException
                 || String.valueOf(failure.getMessage()).startsWith("unexpected end of stream")) {
-            return "the server closed the connection before it had answered in full";
+            return "the server closed the connection before the response was complete";
         }
         String text = failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
         String why = failure.getCause() == null ? null : failure.getCause().getMessage();

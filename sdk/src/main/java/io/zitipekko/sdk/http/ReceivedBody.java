@@ -128,7 +128,7 @@ final class ReceivedBody implements Flow.Subscription {
                 if (!wanted) {
                     // Otherwise a body that the application has forgotten would keep its connection and this thread.
                     abort.run();
-                    subscriber.onError(new HttpTimeoutException("the application has read nothing of the answer for "
+                    subscriber.onError(new HttpTimeoutException("the application has not read from the response for "
                             + patience.toSeconds() + " s, so its connection was closed"));
                     return;
                 }

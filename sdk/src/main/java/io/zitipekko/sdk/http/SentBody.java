@@ -63,7 +63,7 @@ final class SentBody extends RequestBody {
 
     /** Ends the wait for a publisher that sends nothing more. */
     void stop() {
-        parts.add(new Part(null, new IOException("the call has ended")));
+        parts.add(new Part(null, new IOException("the call has finished")));
         subscribed.complete(NONE);
     }
 
@@ -117,7 +117,7 @@ final class SentBody extends RequestBody {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the request was sent");
+            throw new InterruptedIOException("interrupted while sending the request");
         } finally {
             if (!whole) {
                 subscription.cancel();

@@ -86,7 +86,7 @@ public final class ServiceHttpClient extends HttpClient {
         try {
             return SSLContext.getDefault();
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("the JVM's default TLS context cannot be made", e);
+            throw new IllegalStateException("the JVM's default TLS context cannot be created", e);
         }
     }
 
@@ -179,7 +179,8 @@ public final class ServiceHttpClient extends HttpClient {
     @Override
     public WebSocket.Builder newWebSocketBuilder() {
         throw new UnsupportedOperationException(
-                "this client has no web sockets: use those of OkHttp with socketFactory() and lookup of ZitiSockets");
+                "this client does not support websockets: use OkHttp's, with socketFactory() and lookup"
+                        + " of ZitiSockets");
     }
 
     private static Request translated(HttpRequest request) {

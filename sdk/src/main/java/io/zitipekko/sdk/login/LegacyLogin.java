@@ -119,7 +119,7 @@ final class LegacyLogin {
         String token = data.path("token").asText("");
         if (token.isEmpty()) {
             throw new ZitiException(
-                    "the answer of the controller at " + site.api().getAuthority() + " has no session token");
+                    "the response from the controller at " + site.api().getAuthority() + " has no session token");
         }
         return new LoggedIn(
                 data.path("id").asText(""),

@@ -99,7 +99,7 @@ public final class Login {
                 : CompletableFuture.failedStage(new LoginException(
                         LoginException.Reason.KIND,
                         "the controller at " + site.api().getAuthority()
-                                + " does not offer OIDC: log in with LoginKind.AUTOMATIC"));
+                                + " does not support OIDC: log in with LoginKind.AUTOMATIC"));
     }
 
     /**
@@ -166,7 +166,7 @@ public final class Login {
                 : signers(site)
                         .thenApply(signers -> refusal(
                                 "the controller at " + site.api().getAuthority()
-                                        + " refused the token of the identity provider: "
+                                        + " refused the identity provider's token: "
                                         + RefusedToken.reason(token.strip(), signers, Instant.now()),
                                 refused));
     }
@@ -185,9 +185,10 @@ public final class Login {
 
     private String remedy() {
         return credentials instanceof Credentials.Certificate
-                ? " (the controller's log has the reason. If the identity is disabled, enable it. If its certificate has"
-                        + " ended or was replaced, enroll it anew. Its authentication policy must admit certificates)"
-                : " (user name or password is wrong, or the identity is disabled or locked: the controller's log has the"
-                        + " reason)";
+                ? " (the controller's log has the reason. If the identity is disabled, enable it. If its"
+                        + " certificate has expired or was replaced, re-enroll it. Its authentication policy must"
+                        + " allow certificates)"
+                : " (wrong username or password, or the identity is disabled or locked out: the"
+                        + " controller's log has the reason)";
     }
 }

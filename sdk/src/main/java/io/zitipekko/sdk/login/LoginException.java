@@ -9,7 +9,7 @@ import io.zitipekko.transport.text.Explanation;
  */
 public final class LoginException extends ZitiException {
     private static final long serialVersionUID = 1;
-    private static final String PREFIX = "log-in failed: ";
+    private static final String PREFIX = "login failed: ";
 
     /** Kinds of causes. */
     public enum Reason {
@@ -50,14 +50,14 @@ public final class LoginException extends ZitiException {
         Throwable cause = ZitiException.unwrapped(failure);
         return cause instanceof LoginException own
                 ? own
-                : new LoginException(reason, "no " + what + " was handed in: " + Explanation.of(cause), cause);
+                : new LoginException(reason, "no " + what + " was provided: " + Explanation.of(cause), cause);
     }
 
     /** The failure to supply a new one-time password while the identity is logged in. */
     static LoginException afterLogin(LoginException failure) {
         String text = String.valueOf(failure.getMessage());
         return new LoginException(
-                "a posture check wants a new one-time password: "
+                "a posture check requires a new TOTP code: "
                         + (text.startsWith(PREFIX) ? text.substring(PREFIX.length()) : text),
                 failure);
     }

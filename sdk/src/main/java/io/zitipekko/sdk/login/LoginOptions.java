@@ -18,13 +18,13 @@ public record LoginOptions(LoginKind kind, OneTimeCodes codes, ExternalTokens to
             LoginKind.AUTOMATIC,
             request -> CompletableFuture.failedStage(new LoginException(
                     LoginException.Reason.ONE_TIME_CODE,
-                    "the controller wants a one-time password, and the application has none to hand in"
+                    "the controller requires a TOTP code, and the application has none to provide"
                             + " (expected: LoginOptions.withCodes)")),
             signer -> CompletableFuture.failedStage(new LoginException(
                     LoginException.Reason.EXTERNAL_TOKEN,
-                    "the controller wants a token of " + (signer.url().isEmpty() ? signer.id() : signer.url())
-                            + " beside the credentials, and the application has none to hand in"
-                            + " (expected: LoginOptions.withTokens)")));
+                    "the controller requires a token from " + (signer.url().isEmpty() ? signer.id() : signer.url())
+                            + " in addition to the credentials, and the application has none to provide (expected:"
+                            + " LoginOptions.withTokens)")));
 
     /** A copy with another kind of log-in. */
     public LoginOptions withKind(LoginKind other) {

@@ -125,7 +125,7 @@ final class OidcLogin {
         if (outstanding.code().isEmpty()) {
             return CompletableFuture.failedStage(new LoginException(
                     LoginException.Reason.OTHER_FACTOR,
-                    "the controller at " + provider.getAuthority() + " did not name the factor that it wants"));
+                    "the controller at " + provider.getAuthority() + " did not say which second factor it requires"));
         }
         // OpenZiti omits this field when it is false.
         boolean enrolled = outstanding.code().get().path("isTotpEnrolled").asBoolean(false);
@@ -179,7 +179,7 @@ final class OidcLogin {
             }
             URI back = URI.create(location);
             if (!parameter(back, "state").equals(state)) {
-                throw new ZitiException("the log-in at " + provider + " answered another request than ours");
+                throw new ZitiException("the login response from " + provider + " does not match our request");
             }
             return parameter(back, "code");
         });
@@ -232,7 +232,7 @@ final class OidcLogin {
             String name = id.isEmpty() ? null : SessionToken.claims(id).getStringClaim("name");
             String session = claims.getStringClaim("z_asid");
             if (session == null || claims.getSubject() == null) {
-                throw new ZitiException("the access token of " + provider + " names no API session");
+                throw new ZitiException("the access token from " + provider + " has no API session id");
             }
             return new LoggedIn(
                     session,
@@ -245,7 +245,7 @@ final class OidcLogin {
                             : Optional.of(new LoggedIn.Renewal(controller, provider, refresh)));
         } catch (ParseException e) {
             // The parser's message may quote the token.
-            throw new ZitiException("the answer of " + provider + " holds no access token that can be read");
+            throw new ZitiException("the response from " + provider + " contains no readable access token");
         }
     }
 
@@ -280,6 +280,6 @@ final class OidcLogin {
                 .map(field -> URLDecoder.decode(field.substring(name.length() + 1), StandardCharsets.UTF_8))
                 .findFirst()
                 .orElseThrow(() -> new ZitiException(
-                        "the log-in at " + uri.getAuthority() + uri.getPath() + " answered without '" + name + "'"));
+                        "the login response from " + uri.getAuthority() + uri.getPath() + " lacks '" + name + "'"));
     }
 }

@@ -33,8 +33,8 @@ record Outstanding(Optional<ExternalSigner> signer, Optional<JsonNode> code, Opt
         unknown.ifPresent(type -> {
             throw new LoginException(
                     LoginException.Reason.OTHER_FACTOR,
-                    "the controller at " + controller.getAuthority() + " wants a factor of type '" + type
-                            + "', which this program does not know: update it");
+                    "the controller at " + controller.getAuthority() + " requires a factor of type '" + type
+                            + "', which this program does not support: upgrade it");
         });
         return this;
     }
@@ -42,7 +42,7 @@ record Outstanding(Optional<ExternalSigner> signer, Optional<JsonNode> code, Opt
     static LoginException refusedToken(ExternalSigner signer, String token) {
         return new LoginException(
                 LoginException.Reason.EXTERNAL_TOKEN,
-                "the controller refused the token that was handed in beside the credentials: "
+                "the controller refused the secondary token: "
                         + RefusedToken.reasonOfSecond(
                                 token, signer.url().isEmpty() ? "signer " + signer.id() : signer.url(), Instant.now()));
     }

@@ -22,7 +22,7 @@ record Proof(String method, ObjectNode fields, List<Map.Entry<String, String>> h
             return CompletableFuture.completedStage(external)
                     .thenCompose(source -> source.source().get())
                     .exceptionallyCompose(failure -> CompletableFuture.failedStage(LoginException.notHandedIn(
-                            LoginException.Reason.CREDENTIALS, "token of a third party", failure)))
+                            LoginException.Reason.CREDENTIALS, "external JWT", failure)))
                     .thenApply(jwt -> new Proof(method, body, List.of(SessionToken.bearer(jwt.strip()))));
         }
         if (credentials instanceof Credentials.Password password) {

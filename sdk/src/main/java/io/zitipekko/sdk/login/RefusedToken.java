@@ -29,7 +29,7 @@ final class RefusedToken {
             return expired(claims);
         }
         if (signers.isArray() && signers.isEmpty()) {
-            return "the network accepts tokens of no identity provider, or the administrator has disabled it";
+            return "the network has no enabled external JWT signer";
         }
         List<String> accepted = new ArrayList<>();
         signers.forEach(signer -> accepted.add(signer.path("audience").asText("")));
@@ -39,11 +39,11 @@ final class RefusedToken {
                             ? "no audience"
                             : PlainText.of(String.join(", ", claims.getAudience())))
                     + " (expected: for " + String.join(" or ", accepted)
-                    + "). An administrator changes this at the provider";
+                    + "). An administrator can change this at the identity provider";
         }
         return "the network has no enabled identity for its user (" + user(claims)
-                + "), the identity's authentication policy does not allow this log-in, or the network does not accept the"
-                + " issuer " + text(claims.getIssuer()) + ". Show this to an administrator of the network";
+                + "), the identity's authentication policy does not allow this login, or the network does not"
+                + " accept the issuer " + text(claims.getIssuer()) + ". Show this to an administrator of the network";
     }
 
     /**
@@ -58,7 +58,7 @@ final class RefusedToken {
         }
         return hasExpired(claims, now)
                 ? expired(claims)
-                : "it is for another user (" + user(claims) + "), or not one of " + signer
+                : "it is for another user (" + user(claims) + "), or was not issued by " + signer
                         + ". Log in there as the same user";
     }
 

@@ -71,7 +71,7 @@ public final class SecondTokens {
         CompletableFuture.completedStage(wanted).thenCompose(source::token).whenComplete((jwt, failure) -> {
             if (failure != null) {
                 fresh.completeExceptionally(LoginException.notHandedIn(
-                        LoginException.Reason.EXTERNAL_TOKEN, "token of " + wanted.id(), failure));
+                        LoginException.Reason.EXTERNAL_TOKEN, "token from " + wanted.id(), failure));
             } else {
                 fresh.complete(jwt.strip());
             }

@@ -25,7 +25,7 @@ record TotpPrompt(OneTimeCodes codes) {
         return CompletableFuture.completedStage(request)
                 .thenCompose(codes::code)
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(
-                        LoginException.notHandedIn(LoginException.Reason.ONE_TIME_CODE, "one-time password", failure)))
+                        LoginException.notHandedIn(LoginException.Reason.ONE_TIME_CODE, "TOTP code", failure)))
                 .thenCompose(code -> give.apply(code.strip()).exceptionallyCompose(failure -> {
                     Throwable cause = ZitiException.unwrapped(failure);
                     if (!(cause instanceof ApiException refused) || refused.status() != 400) {
@@ -35,8 +35,8 @@ record TotpPrompt(OneTimeCodes codes) {
                             ? ask(new OneTimeCodeRequest(request.attempt() + 1, request.newAuthenticator()), give)
                             : CompletableFuture.failedStage(new LoginException(
                                     LoginException.Reason.ONE_TIME_CODE,
-                                    "none of " + MOST + " one-time passwords was right; check the clock of the"
-                                            + " device that makes them",
+                                    "none of " + MOST + " TOTP codes was accepted; check the clock of the device that"
+                                            + " generates them",
                                     cause));
                 }));
     }

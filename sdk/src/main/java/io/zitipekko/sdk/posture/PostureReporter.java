@@ -218,7 +218,7 @@ public final class PostureReporter implements Posture {
                 }))
                 .exceptionally(failure -> {
                     LOG.debug(
-                            "the state of this machine was not sent: {}",
+                            "could not send this machine's posture data: {}",
                             ZitiException.unwrapped(failure).getMessage());
                     return null;
                 });

@@ -106,7 +106,7 @@ final class SecondFactor {
             } else {
                 Throwable cause = ZitiException.unwrapped(failure);
                 notBefore = clock.instant().plus(PAUSE);
-                LOG.warn("services with a posture check of type MFA will be refused: {}", cause.getMessage());
+                LOG.warn("services with an MFA posture check will be refused: {}", cause.getMessage());
                 fresh.completeExceptionally(cause);
             }
         });

@@ -44,7 +44,7 @@ final class AddressDial {
 
     private static ConnectException unknown(Throwable failure) {
         Throwable cause = ZitiException.unwrapped(failure);
-        ConnectException unknown = new ConnectException("the services are unknown: " + cause.getMessage());
+        ConnectException unknown = new ConnectException("cannot list the services: " + cause.getMessage());
         unknown.initCause(cause);
         return unknown;
     }

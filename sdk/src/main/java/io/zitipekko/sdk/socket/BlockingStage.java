@@ -113,7 +113,7 @@ final class BlockingStage extends GraphStage<FlowShape<ByteString, ByteString>> 
         private void look() {
             considerPush();
             if (end.isGivenUp() && !isClosed(out)) {
-                failStage(new IOException("the connection took no bytes before the log-out"));
+                failStage(new IOException("the connection accepted no data before logout"));
             } else if (end.isClosed()) {
                 if (!isClosed(in)) {
                     cancel(in);
@@ -148,7 +148,7 @@ final class BlockingStage extends GraphStage<FlowShape<ByteString, ByteString>> 
 
         @Override
         public void onTimer(Object key) {
-            failStage(new IOException("the connection took no bytes for " + patience + " after the close"));
+            failStage(new IOException("the connection accepted no data for " + patience + " after close"));
         }
 
         @Override

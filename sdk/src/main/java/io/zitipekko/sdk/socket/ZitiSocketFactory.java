@@ -54,8 +54,8 @@ public final class ZitiSocketFactory extends SocketFactory {
     private static String identityOfTheProgram() {
         String file = System.getProperty("ziti.id");
         if (file == null) {
-            throw new IllegalStateException("no identity (expected: the system property ziti.id with the path of an"
-                    + " identity file, or this path as argument of the factory)");
+            throw new IllegalStateException("no identity (expected: the path of an identity file, in the system property ziti.id or as"
+                    + " the factory's argument)");
         }
         return file;
     }

@@ -148,10 +148,10 @@ public final class ZitiSockets implements AutoCloseable {
         } catch (ExecutionException e) {
             throw ZitiException.unwrapped(e) instanceof RuntimeException cause
                     ? cause
-                    : new ZitiException("log-in failed: " + e.getMessage(), e);
+                    : new ZitiException("login failed: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ZitiException("interrupted during the log-in", e);
+            throw new ZitiException("interrupted during login", e);
         } finally {
             if (!done) {
                 system.terminate();
@@ -163,7 +163,7 @@ public final class ZitiSockets implements AutoCloseable {
     private void onSystemEnded() {
         if (!ended) {
             ended = true;
-            LOG.error("a fatal error on a thread of the SDK has ended the log-in and all its sockets");
+            LOG.error("a fatal error on an SDK thread closed the login and all its sockets");
             ziti.close();
         }
     }
@@ -325,7 +325,7 @@ public final class ZitiSockets implements AutoCloseable {
     }
 
     private static SocketException loggedOut() {
-        return new SocketException("the log-in of these sockets is closed");
+        return new SocketException("the login of these sockets is closed");
     }
 
     private ZitiServerSocket server(String service, BindOptions options) throws IOException {
@@ -404,7 +404,7 @@ public final class ZitiSockets implements AutoCloseable {
         }
         long lost = left.stream().mapToLong(BlockingEnd::unsentBytes).sum();
         if (lost > 0) {
-            LOG.warn("the last {} bytes of closed sockets were not sent, because their connections took none", lost);
+            LOG.warn("the last {} bytes of closed sockets were not sent, because their connections accepted no data", lost);
         }
         left.forEach(BlockingEnd::giveUp);
         stopped.completeOnTimeout(null, LAST_SECONDS, TimeUnit.SECONDS).join();

@@ -154,7 +154,7 @@ class HttpsCallsTest {
         conduct.add(Conduct.STALL);
         HttpsCalls calls = calls(Duration.ofSeconds(1));
 
-        assertThatThrownBy(() -> call(calls, "GET", "localhost")).hasMessageContaining("no whole answer within 1.0 s");
+        assertThatThrownBy(() -> call(calls, "GET", "localhost")).hasMessageContaining("no complete response within 1.0 s");
         assertThat(call(calls(Duration.ofSeconds(60)), "GET", "localhost").body())
                 .isEqualTo("0123456789");
     }
@@ -178,7 +178,7 @@ class HttpsCallsTest {
 
         assertThatThrownBy(() -> call(calls(Duration.ofSeconds(60)), "GET", "localhost"))
                 .cause()
-                .hasMessage("the server closed the connection before it had answered in full");
+                .hasMessage("the server closed the connection before the response was complete");
     }
 
     /** Nothing listens at the server's port 1. The proxy leads to the server. */
@@ -243,7 +243,7 @@ class HttpsCallsTest {
         HttpsCalls few = new HttpsCalls(
                 SslContexts.anonymousClient(TrustAnchors.of(AUTHORITY.chain())), Duration.ofSeconds(60), 9);
 
-        assertThatThrownBy(() -> call(few, "GET", "localhost")).hasMessageContaining("answer of more than 9 bytes");
+        assertThatThrownBy(() -> call(few, "GET", "localhost")).hasMessageContaining("response larger than 9 bytes");
     }
 
     @Test

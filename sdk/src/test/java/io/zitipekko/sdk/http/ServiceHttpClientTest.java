@@ -81,7 +81,7 @@ class ServiceHttpClientTest {
                 InputStream body = answer.get(25, TimeUnit.SECONDS).body();
 
                 assertThat(closed(connection)).isTrue();
-                assertThatThrownBy(body::readAllBytes).hasStackTraceContaining("has read nothing of the answer");
+                assertThatThrownBy(body::readAllBytes).hasStackTraceContaining("has not read from the response");
             }
         }
     }

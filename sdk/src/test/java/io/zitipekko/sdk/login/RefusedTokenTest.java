@@ -29,7 +29,7 @@ final class RefusedTokenTest {
 
     @Test
     void tellsThatNoProviderIsAccepted() {
-        assertThat(reason("ziti", NOW.plusSeconds(60), signers())).contains("no identity provider");
+        assertThat(reason("ziti", NOW.plusSeconds(60), signers())).contains("no enabled external JWT signer");
     }
 
     @Test
@@ -45,7 +45,7 @@ final class RefusedTokenTest {
         String token = token("ziti", NOW.plusSeconds(60));
 
         assertThat(RefusedToken.reasonOfSecond(token, "https://idp.example.com", NOW))
-                .contains("another user (sub 'b'", "not one of https://idp.example.com");
+                .contains("another user (sub 'b'", "not issued by https://idp.example.com");
         assertThat(RefusedToken.reasonOfSecond(token, "https://idp.example.com", NOW.plusSeconds(60)))
                 .contains("it expired at");
     }
