@@ -170,7 +170,7 @@ final class ProcessFaultsIT {
                         }
                     })
                     .isInstanceOf(ManagementException.class)
-                    .hasMessageContaining("free space on its disk");
+                    .hasMessageContaining("free up disk space");
 
             assertThat(acknowledged).isNotEmpty();
             assertThat(overlay.management().list("services", "limit 1").path("data"))

@@ -80,7 +80,7 @@ class BuildScriptsTest {
                 .isEqualTo("jvm/old");
         assertThat(tree.attempt(". packaging/jdk.sh; ZITI_PEKKO_PACKAGE_JDK=jvm/no-modules choose_jdk jvm/b")
                         .output())
-                .startsWith("jvm/no-modules cannot make a Java runtime");
+                .startsWith("jvm/no-modules cannot create a Java runtime");
     }
 
     @Test
@@ -112,7 +112,7 @@ class BuildScriptsTest {
         Result result = classArchiveWith("echo no main class; exit 1");
 
         assertThat(result.code()).isOne();
-        assertThat(result.output()).endsWith("the packed program does not start: no main class");
+        assertThat(result.output()).endsWith("the packaged program does not start: no main class");
     }
 
     @ParameterizedTest

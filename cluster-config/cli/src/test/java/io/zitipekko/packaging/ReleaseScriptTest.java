@@ -76,9 +76,9 @@ class ReleaseScriptTest {
             delimiter = '|',
             value = {
                 "touch forgotten | uncommitted changes",
-                "git tag v0.7.0 | 0.7.0 is released already",
+                "git tag v0.7.0 | 0.7.0 is already released",
                 "git remote remove origin | add --url",
-                "export ZITI_PEKKO_URL=https://user:secret@example.net | no plain web address",
+                "export ZITI_PEKKO_URL=https://user:secret@example.net | not a plain URL",
                 "sed -i s/0.7.0/0.8.0/ CHANGELOG.md; git commit -qam x | must have the heading",
                 "sed -i /New/d CHANGELOG.md; git commit -qam x | lists no change for 0.7.0",
                 "sed -i s/0.7.0/0.6.0/ README.md; git commit -qam x | README.md:1:",

@@ -77,7 +77,7 @@ class JoiningAgainIT {
                             .toCompletableFuture()
                             .join())
                     .as("it would ask this controller, which may wait as well")
-                    .hasMessageContaining("'" + NEW + "' has no network yet");
+                    .hasMessageContaining("'" + NEW + "' is not initialized yet");
 
             for (int i = 1; i <= 2; i++) {
                 assertThatThrownBy(() -> AgentSocket.call(agent, join, PATIENCE))

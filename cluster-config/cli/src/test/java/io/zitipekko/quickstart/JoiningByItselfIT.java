@@ -118,7 +118,7 @@ class JoiningByItselfIT {
 
     @Test
     void aNetworkBeginsOnlyWhenNoOtherControllerHasOneAndTheOthersJoinIt() throws IOException {
-        assertThatThrownBy(() -> begin(0)).hasMessageContaining("the controller must run");
+        assertThatThrownBy(() -> begin(0)).hasMessageContaining("the controller must be running");
         start(0);
         start(1);
         assertThatThrownBy(() -> begin(0))
@@ -135,9 +135,9 @@ class JoiningByItselfIT {
         start(0);
         assertThatThrownBy(() -> begin(0))
                 .as("it has lost its data")
-                .hasMessageFindingMatch("has a network already|another controller adds it");
+                .hasMessageFindingMatch("has a network already|another controller is adding it");
         awaitMembers("ctrl2", "ctrl3");
         JsonNode first = network.members().get(0);
-        assertThat(first.path("note").asText()).as("ctrl1").isEqualTo("out of reach");
+        assertThat(first.path("note").asText()).as("ctrl1").isEqualTo("unreachable");
     }
 }

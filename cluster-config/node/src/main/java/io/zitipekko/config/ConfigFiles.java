@@ -20,7 +20,7 @@ final class ConfigFiles {
         root.warnings().forEach(warning -> warnings.add(file + ": " + warning));
         List<String> known = root.withoutEffect();
         if (!known.isEmpty()) {
-            warnings.add(file + ": without effect here: " + String.join(", ", known));
+            warnings.add(file + ": these keys have no effect here: " + String.join(", ", known));
         }
         return warnings;
     }

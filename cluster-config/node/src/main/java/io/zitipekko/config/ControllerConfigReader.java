@@ -164,8 +164,9 @@ public final class ControllerConfigReader {
                 .map(server -> server.identity().get())
                 .toList();
         if (!certificates.isEmpty() && certificates.stream().noneMatch(one -> one.coversHost(host))) {
-            warnings.add(file + ": edge.api.address: '" + address + "': nobody can enroll there (expected: a host that"
-                    + " the server certificate names, one of " + WebSection.serverHosts(certificates.get(0)) + ")");
+            warnings.add(file + ": edge.api.address: '" + address
+                    + "': clients cannot enroll there (expected: a host in the server certificate, one of "
+                    + WebSection.serverHosts(certificates.get(0)) + ")");
         }
     }
 
@@ -190,14 +191,14 @@ public final class ControllerConfigReader {
         Optional<Path> alone = root.text("db").map(Path::of).map(ControllerConfigReader::besideStore);
         if (clusterSection.isEmpty()) {
             return alone.orElseThrow(() -> new ConfigException(file
-                    + ": neither db nor cluster.dataDir is given: add cluster.dataDir with a folder for the data"));
+                    + ": neither db nor cluster.dataDir is set: set cluster.dataDir to a data folder"));
         }
         Path dataDir = Path.of(clusterSection.get().requiredText("dataDir"));
         alone.filter(folder -> holdsModel(folder) && !holdsModel(dataDir)).ifPresent(folder -> {
-            throw new ConfigException("cluster.dataDir: '" + dataDir + "' is empty, and the data of this controller are"
-                    + " in '" + folder
-                    + "', the folder of db: set cluster.dataDir to that folder, or remove db to begin"
-                    + " without these data");
+            throw new ConfigException("cluster.dataDir: '" + dataDir
+                    + "' is empty, and this controller's data is in '" + folder
+                    + "', the folder of db: set cluster.dataDir to that folder, or remove db to start without that"
+                    + " data");
         });
         return dataDir;
     }
@@ -263,7 +264,7 @@ public final class ControllerConfigReader {
                 authorities.add(certificate);
             } else {
                 warnings.add(file + ": " + key + ": the certificate of '" + certificate.getSubjectX500Principal()
-                        + "' is no authority, so identities do not get it (expected: certificates of authorities)");
+                        + "' is not a CA, so it is left out of the CA bundle (expected: CA certificates)");
             }
         }
         return authorities;
@@ -276,7 +277,7 @@ public final class ControllerConfigReader {
             return Pem.certificates(
                     named.isPresent() ? SavedText.readAscii(named.get(), MAX_PEM) : value.replaceFirst("^pem:", ""));
         } catch (IOException | InvalidIdentityException e) {
-            String source = value.contains("-----BEGIN") ? "the PEM text in it" : "'" + value + "'";
+            String source = value.contains("-----BEGIN") ? "the inline PEM" : "'" + value + "'";
             throw new ConfigException(
                     s.at(key) + ": no certificates can be read from " + source + ": " + Explanation.of(e), e);
         }
@@ -306,10 +307,10 @@ public final class ControllerConfigReader {
                 .findFirst()
                 .map(c -> Fingerprint.of(c).hex())
                 .orElseThrow(() -> new ConfigException(
-                        "trustDomain is missing, and neither identity nor its ca names one: add trustDomain,"
-                                + " or a root CA to identity.ca"));
+                        "trustDomain is missing, and neither the identity nor its ca specifies one: add"
+                                + " trustDomain, or a root CA to identity.ca"));
         warnings.add(file + ": trustDomain is missing, so " + made
-                + " is used: add it to the file as trustDomain, because it must not change later");
+                + " is used: add it to the config file as trustDomain, because it must never change");
         return made;
     }
 
@@ -335,19 +336,19 @@ public final class ControllerConfigReader {
         TransportAddress advertise = advertised.orElseGet(() ->
                 TransportAddress.tls(everywhere ? reachableHost(identity, apiAddress) : bind.host(), bind.port()));
         if (everywhere && advertised.isEmpty()) {
-            warnings.add(file + ": ctrl.options.advertiseAddress is missing, so routers are told " + advertise
-                    + ": add it if they reach this controller at another address");
+            warnings.add(file + ": ctrl.options.advertiseAddress is missing, so " + advertise
+                    + " is advertised to routers: set it if they reach this controller at another address");
         }
         if (advertised.isPresent() && !identity.coversHost(advertise.host())) {
             throw new ConfigException("ctrl.options.advertiseAddress: '" + advertise
-                    + "' (expected: a host that the server certificate names, one of "
-                    + WebSection.serverHosts(identity) + ")");
+                    + "' (expected: a host in the server certificate, one of " + WebSection.serverHosts(identity)
+                    + ")");
         }
         Optional<TransportAddress> moved = options.flatMap(o -> o.address("newListener"));
         if (moved.isPresent() && !identity.coversHost(moved.get().host())) {
             // Earlier releases ignored this key, so it must not stop a controller.
             warnings.add(file + ": ctrl.options.newListener: '" + moved.get()
-                    + "' has no effect (expected: a host that the server certificate names, one of "
+                    + "' has no effect (expected: a host in the server certificate, one of "
                     + WebSection.serverHosts(identity) + ")");
             moved = Optional.empty();
         }
@@ -360,8 +361,8 @@ public final class ControllerConfigReader {
             if (timeout.compareTo(Duration.ZERO) > 0) {
                 throw FixedLimits.stricter(api, "sessionTimeout", "1m or more");
             }
-            warnings.add(file + ": " + api.at("sessionTimeout") + ": "
-                    + api.text("sessionTimeout").orElse("") + " is shorter than 1m, 30m is used");
+            warnings.add(file + ": " + api.at("sessionTimeout") + ": " + api.text("sessionTimeout").orElse("")
+                    + " is shorter than 1m, using 30m");
             return ControllerSettings.DEFAULT_API_SESSION_TIMEOUT;
         }
         return timeout;
@@ -372,7 +373,7 @@ public final class ControllerConfigReader {
         Optional<Section> totp = edge.section("totp");
         String issuer = totp.flatMap(section -> section.text("hostname")).orElse(TotpEnrollments.DEFAULT_ISSUER);
         if (!HOST_NAME.matcher(issuer).matches()) {
-            throw totp.orElseThrow().wrong("hostname", issuer, "a host name without a port, such as vpn.example.com");
+            throw totp.orElseThrow().wrong("hostname", issuer, "a hostname without a port, such as vpn.example.com");
         }
         return issuer;
     }

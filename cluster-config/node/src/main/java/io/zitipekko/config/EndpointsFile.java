@@ -83,7 +83,7 @@ public final class EndpointsFile {
             return List.copyOf(out);
         } catch (IOException | YAMLException | IllegalArgumentException e) {
             LOG.warn(
-                    "{} cannot be read, so the router uses the controllers in its own file: {}",
+                    "{} cannot be read, so the router uses the controllers in its config file: {}",
                     file,
                     Explanation.of(e));
             return List.of();

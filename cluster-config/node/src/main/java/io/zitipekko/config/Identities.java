@@ -56,9 +56,10 @@ public final class Identities {
     /** @throws ConfigException when the router's certificates do not name the advertised host */
     public static void requireCovered(Identity identity, String host, String path) {
         if (!identity.coversHost(host)) {
-            throw new ConfigException(path + ": '" + host + "' (expected: one of " + WebSection.serverHosts(identity)
-                    + ", which the router's certificate names; for another one add it to csr.sans, request a new token"
-                    + " with 'edge re-enroll edge-router', and enroll again)");
+            throw new ConfigException(path + ": '" + host + "' (expected: a host in the router's certificate, one of "
+                    + WebSection.serverHosts(identity)
+                    + "; to use another, add it to csr.sans, request a new token with 'edge re-enroll"
+                    + " edge-router', and enroll again)");
         }
     }
 }

@@ -68,7 +68,7 @@ public final class PlainYaml {
         protected Object constructObject(Node node) {
             if (node.isTwoStepsConstruction()) {
                 throw new YAMLException("line " + (node.getStartMark().getLine() + 1)
-                        + ": an alias stands inside its own anchor '" + node.getAnchor() + "': remove it");
+                        + ": an alias is used inside its own anchor '" + node.getAnchor() + "': remove it");
             }
             return super.constructObject(node);
         }
@@ -80,8 +80,8 @@ public final class PlainYaml {
                 if (entry.getKeyNode() instanceof ScalarNode key
                         && !key.getTag().equals(Tag.MERGE)
                         && !seen.add(key.getValue())) {
-                    repeated.add("line " + (key.getStartMark().getLine() + 1) + ": '" + key.getValue()
-                            + "' stands here for the second time, the first one has no effect: remove one of them");
+                    repeated.add("line " + (key.getStartMark().getLine() + 1) + ": duplicate key '" + key.getValue()
+                            + "', so the first one has no effect: remove one of them");
                 }
             }
             super.constructMapping2ndStep(node, mapping);

@@ -185,7 +185,7 @@ public final class RouterConfigReader {
                 .map(listener -> listener.advertise())
                 .filter(address -> !address.type().equals("tls"))
                 .forEach(address -> warnings.add(file + ": link.listeners: advertise: " + address
-                        + ": other routers cannot open links there (expected: an address that begins with tls:)"));
+                        + ": other routers cannot open links there (expected: an address that starts with tls:)"));
         FixedLimits.checkRouter(root);
         root.ignore("profile", "trace", "plugins", "enableDebugOps");
         return settings;
@@ -231,7 +231,7 @@ public final class RouterConfigReader {
                 }
                 s.tolerate("binding", "address", "service", "options");
                 warnings.add(file + ": " + s.at("binding") + ": a " + binding
-                        + " listener is not supported yet, so it is left out");
+                        + " listener is not supported yet, so it is ignored");
                 continue;
             }
             Optional<String> other = s.address("address")
@@ -239,15 +239,15 @@ public final class RouterConfigReader {
                     .filter(type -> !type.equals("tls") && !type.equals("wss"));
             if (other.isPresent()) {
                 s.tolerate("options");
-                warnings.add(file + ": " + s.at("address") + ": listening by " + other.get()
-                        + " is not supported yet, so this listener is left out");
+                warnings.add(file + ": " + s.at("address") + ": listening on " + other.get()
+                        + " is not supported yet, so this listener is ignored");
                 leftOut = true;
                 continue;
             }
             if (edge.isEmpty()) {
                 s.tolerate("binding", "address", "options");
                 warnings.add(
-                        file + ": " + s.at("binding") + ": this listener needs a section 'edge', so it is left out");
+                        file + ": " + s.at("binding") + ": this listener needs an 'edge' section, so it is ignored");
                 continue;
             }
             listeners.add(edgeListener(s, identity, router, clock));
@@ -256,7 +256,7 @@ public final class RouterConfigReader {
             return Optional.empty();
         }
         if (listeners.isEmpty()) {
-            throw new ConfigException("listeners has no entry with binding: edge, but there is a section 'edge'");
+            throw new ConfigException("listeners has no entry with binding: edge, but there is an 'edge' section");
         }
         edge.get().ignore("db", "dbSaveIntervalSeconds");
         int heartbeat = edge.get()
@@ -264,7 +264,7 @@ public final class RouterConfigReader {
                 .orElse(60);
         if (heartbeat < 10 || heartbeat > 60) {
             warnings.add(
-                    file + ": edge.heartbeatIntervalSeconds: " + heartbeat + " is not within 10 to 60, 60 is used");
+                    file + ": edge.heartbeatIntervalSeconds: " + heartbeat + " is not between 10 and 60, using 60");
             heartbeat = 60;
         }
         RouterSettings.SessionValidation d = RouterSettings.SessionValidation.DEFAULT;
@@ -321,7 +321,7 @@ public final class RouterConfigReader {
             } else if (SERVED.contains(binding)) {
                 options.ifPresent(without -> without.ignore("connectTimeout", "getCircuitTimeout"));
             } else {
-                warnings.add(file + ": " + s.at("binding") + ": terminators of binding " + binding
+                warnings.add(file + ": " + s.at("binding") + ": terminators with binding " + binding
                         + " are not supported by this router yet");
             }
         }
@@ -376,7 +376,7 @@ public final class RouterConfigReader {
     private RouterSettings.Csr csr() {
         Section csr = root.section("csr")
                 .or(() -> root.section("edge").flatMap(RouterConfigReader::csrOfEdge))
-                .orElseThrow(() -> new ConfigException("csr is missing (expected: a section csr, or edge.csr)"));
+                .orElseThrow(() -> new ConfigException("csr is missing (expected: a csr or edge.csr section)"));
         Section sans = csr.requiredSection("sans");
         return new RouterSettings.Csr(
                 csr.text("country").orElse(""),

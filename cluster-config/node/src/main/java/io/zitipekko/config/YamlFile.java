@@ -87,9 +87,9 @@ final class YamlFile {
                 }
                 break;
             }
-            throw new ConfigException(file + ": not a node file (expected: a YAML map with 'v: 3')");
+            throw new ConfigException(file + ": not a config file (expected: a YAML map with 'v: 3')");
         } catch (MarkedYAMLException e) {
-            throw new ConfigException(file + ": not YAML: " + place(e) + e.getProblem(), e);
+            throw new ConfigException(file + ": invalid YAML: " + place(e) + e.getProblem(), e);
         } catch (ReaderException e) {
             // The exception's own position counts from the start of a buffer.
             long line = 1
@@ -98,11 +98,11 @@ final class YamlFile {
                             .filter(c -> c == '\n')
                             .count();
             throw new ConfigException(
-                    file + ": not YAML: line " + line + " has " + OddSpaces.name(e.getCodePoint())
+                    file + ": invalid YAML: line " + line + " has " + OddSpaces.name(e.getCodePoint())
                             + ", which is not allowed even in a comment: remove it",
                     e);
         } catch (YAMLException e) {
-            throw new ConfigException(file + ": not YAML: " + Explanation.of(e), e);
+            throw new ConfigException(file + ": invalid YAML: " + Explanation.of(e), e);
         }
     }
 
@@ -113,7 +113,7 @@ final class YamlFile {
     private Object replaced(Object value, int depth) {
         if (++values > MAX_VALUES || depth > MAX_DEPTH) {
             throw new ConfigException(file + ": more than " + MAX_VALUES + " values, or nested more than " + MAX_DEPTH
-                    + " deep (expected: less, also where aliases repeat values)");
+                    + " deep (expected: fewer, counting the values that aliases repeat)");
         }
         if (value instanceof Map<?, ?> map) {
             Map<Object, Object> out = new LinkedHashMap<>();

@@ -124,7 +124,7 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
 
     public ManagementClient management() {
         if (management == null) {
-            throw new IllegalStateException("nobody is logged in");
+            throw new IllegalStateException("not logged in");
         }
         return management;
     }
@@ -251,7 +251,7 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
                 body.set("edgeRouterRoles", texts(right.toArray(String[]::new)));
             }
             default ->
-                throw new IllegalArgumentException("collection: '" + collection + "' (expected: a kind of policy)");
+                throw new IllegalArgumentException("collection: '" + collection + "' (expected: a policy type)");
         }
         return management().create(collection, body).path("id").asText();
     }

@@ -41,7 +41,7 @@ public record NetworkHome(Path folder, int portBase, int routers, int advertised
 
     /** Users would lose their changes without noticing. */
     private static final String WRITTEN_ANEW =
-            "# 'quickstart' writes this file anew at each start. For changes of your own, copy it and run the copy.\n";
+            "# 'quickstart' overwrites this file at every start. To change it, copy it and run the copy.\n";
 
     private static final String LOCALHOST = "localhost";
     private static final String LOOPBACK = "127.0.0.1";
@@ -59,7 +59,7 @@ public record NetworkHome(Path folder, int portBase, int routers, int advertised
             throw new IllegalArgumentException("--routers " + routers + " (expected: 1 to 16)");
         }
         if (!ADDRESS.matcher(address).matches()) {
-            throw new IllegalArgumentException("--address " + address + " (expected: a host name or an IP address)");
+            throw new IllegalArgumentException("--address " + address + " (expected: a hostname or an IP address)");
         }
     }
 
@@ -315,7 +315,8 @@ public record NetworkHome(Path folder, int portBase, int routers, int advertised
                         ? ""
                         : String.format(
                                 Locale.ROOT,
-                                "  # Address for the other controllers.\n  pekko: {host: 127.0.0.1, port: %d}\n",
+                                "  # Cluster address, for the other controllers.\n  pekko: {host:"
+                                        + " 127.0.0.1, port: %d}\n",
                                 clusterPort(i)),
                 quoted(pki.chainFile(INTERMEDIATE, name)),
                 quoted(pki.chainFile(INTERMEDIATE, name)),

@@ -58,7 +58,7 @@ public final class ManagementChannel implements AutoCloseable {
 
             @Override
             public void ended(String reason) {
-                arrived(new Arrival(null, "the management channel has ended: " + reason));
+                arrived(new Arrival(null, "the management channel closed: " + reason));
             }
         });
     }
@@ -77,7 +77,7 @@ public final class ManagementChannel implements AutoCloseable {
             throw new ManagementException(
                     "the controller refused the management channel with status " + refusal.status()
                             + (refusal.status() == 401
-                                    ? ": only administrators may open it, and the log-in must be valid (run '"
+                                    ? ": only administrators may open it, and the login must be valid (run '"
                                             + ProgramName.typed() + " edge login' again)"
                                     : ""),
                     refusal);
@@ -94,9 +94,9 @@ public final class ManagementChannel implements AutoCloseable {
         decoder.feed(ByteString.fromArrayUnsafe(frame));
         try {
             Message message = decoder.next();
-            return new Arrival(message, "the controller sent half a frame");
+            return new Arrival(message, "the controller sent a truncated frame");
         } catch (FramingException e) {
-            return new Arrival(null, "the controller sent no frame: " + e.getMessage());
+            return new Arrival(null, "the controller sent an invalid frame: " + e.getMessage());
         }
     }
 
@@ -129,7 +129,7 @@ public final class ManagementChannel implements AutoCloseable {
     }
 
     private ManagementException noAnswer() {
-        return new ManagementException("the controller has not answered within " + patience.toMillis() / 1000.0 + " s");
+        return new ManagementException("the controller did not respond within " + patience.toMillis() / 1000.0 + " s");
     }
 
     /** Starts a validation. @return the number of results that follow */

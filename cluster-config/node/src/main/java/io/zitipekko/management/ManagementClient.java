@@ -122,8 +122,8 @@ public final class ManagementClient {
             HttpAnswer answer = new HttpsCalls(context, TIMEOUT, LARGEST_ANSWER)
                     .sendAndWait("GET", URI.create(url + "/.well-known/est/cacerts"), Map.of(), null);
             if (answer.status() != 200) {
-                throw new ManagementException(url + " did not send its certificate authorities (status "
-                        + answer.status() + "): is it a controller?");
+                throw new ManagementException(url + " did not send its CA bundle (status " + answer.status()
+                        + "): is it a controller?");
             }
             return CertsOnlyPkcs7.decodeBase64(answer.body());
         } catch (IOException e) {
@@ -245,7 +245,7 @@ public final class ManagementClient {
                     urls.add(ControllerUrl.base(address.path("url").asText()).toString());
                 } catch (IllegalArgumentException e) {
                     // Names of containers may have an underscore, which URLs of this program may not.
-                    LOG.debug("left out: {}", e.getMessage());
+                    LOG.debug("skipped: {}", e.getMessage());
                 }
             }
         }
@@ -379,7 +379,7 @@ public final class ManagementClient {
                 throw interrupted(e);
             }
         }
-        throw Objects.requireNonNull(failure, "a network has a controller");
+        throw Objects.requireNonNull(failure, "at least one controller is required");
     }
 
     private static ManagementException interrupted(InterruptedException e) {
@@ -395,8 +395,8 @@ public final class ManagementClient {
                         + cause.path("reason").asText()
                 : cause.has("message") ? ": " + cause.path("message").asText() : "";
         String hint = status == 401 && !path.contains("authenticate")
-                ? " (the log-in has ended, or this identity is no administrator: run '" + ProgramName.typed()
-                        + " edge login' again)"
+                ? " (the login has expired or was revoked, or this identity is not an administrator: run '"
+                        + ProgramName.typed() + " edge login' again)"
                 : "";
         return new ManagementException(
                 method + " " + path.replaceFirst("^" + MANAGEMENT, "").replaceFirst("\\?.*", "") + " was refused: "

@@ -22,13 +22,13 @@ public final class NoSerializer extends JSerializer {
 
     @Override
     public byte[] toBinary(Object message) {
-        throw new IllegalStateException("this actor system sends no messages of this kind to others: "
+        throw new IllegalStateException("this actor system does not send messages of this type to other nodes: "
                 + message.getClass().getName());
     }
 
     @Override
     public Object fromBinaryJava(byte[] bytes, @Nullable Class<?> manifest) {
-        throw new IllegalStateException("this actor system gets no messages of this kind from others");
+        throw new IllegalStateException("this actor system does not receive messages of this type from other nodes");
     }
 
     @Override

@@ -88,7 +88,7 @@ public final class PinnedHttp {
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
-        return Objects.requireNonNull(pin.leaf, "a handshake shows a certificate");
+        return Objects.requireNonNull(pin.leaf, "a handshake always presents a certificate");
     }
 
     /** @throws NodeException when the host cannot be reached */

@@ -96,7 +96,7 @@ final class BoltFile implements Closeable {
 
     private void collect(ByteBuffer page, int depth, Map<String, Entry> into) throws IOException {
         if (depth > DEEPEST || page.limit() < PAGE_HEADER) {
-            throw damaged("pages that do not end");
+            throw damaged("truncated or too deeply nested pages");
         }
         int flags = Short.toUnsignedInt(page.getShort(8));
         int count = Short.toUnsignedInt(page.getShort(10));
@@ -120,7 +120,7 @@ final class BoltFile implements Closeable {
 
     private byte[] bytes(ByteBuffer page, long start, long length) throws IOException {
         if (start + length > page.limit()) {
-            throw damaged("an entry that reaches beyond its page");
+            throw damaged("an entry that extends beyond its page");
         }
         byte[] bytes = new byte[(int) length];
         page.get((int) start, bytes);
@@ -130,7 +130,7 @@ final class BoltFile implements Closeable {
     /** A page with its overflow pages. */
     private ByteBuffer page(long id) throws IOException {
         if (id < 2 || id >= size / pageSize) {
-            throw damaged("page " + id + " is not in it");
+            throw damaged("page " + id + " is out of range");
         }
         long start = id * pageSize;
         long pages = 1 + Integer.toUnsignedLong(read(start, PAGE_HEADER).getInt(12));
@@ -144,7 +144,7 @@ final class BoltFile implements Closeable {
         ByteBuffer into = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
         while (into.hasRemaining()) {
             if (channel.read(into, position + into.position()) < 0) {
-                throw damaged("it ends too early");
+                throw damaged("it is truncated");
             }
         }
         return into.flip();
@@ -166,7 +166,7 @@ final class BoltFile implements Closeable {
             }
         }
         ByteBuffer meta = newest.orElseThrow(
-                () -> new IOException(path + " is not the store of an OpenZiti controller, or it is damaged"));
+                () -> new IOException(path + " is not an OpenZiti controller database, or it is corrupt"));
         pageSize = meta.getInt(8);
         root = meta.getLong(16);
     }
@@ -205,7 +205,7 @@ final class BoltFile implements Closeable {
     }
 
     private IOException damaged(String how) {
-        return new IOException(path + " is damaged: " + how);
+        return new IOException(path + " is corrupt: " + how);
     }
 
     @Override

@@ -48,10 +48,10 @@ public final class ModelImport {
     public static CompletionStage<Result> run(Path store, Model into, Path folder) {
         if (into.view().count(Identities.TYPE) > 0) {
             return CompletableFuture.failedFuture(
-                    new NodeException("this controller has a model of its own already, with "
+                    new NodeException("this controller already has a model, with "
                             + into.view().count(Identities.TYPE)
-                            + " identities: nothing was taken over. To start again, remove lock, network and"
-                            + " raft from its data folder"));
+                            + " identities: nothing was imported. To start over, remove lock, network and raft"
+                            + " from its data folder"));
         }
         OpenZitiStore.Contents contents;
         UnfinishedImport unfinished = new UnfinishedImport(folder);
@@ -93,8 +93,8 @@ public final class ModelImport {
             return OpenZitiStore.read(store);
         } catch (NoSuchFileException e) {
             throw new NodeException(
-                    "there is no store of an OpenZiti controller at " + store
-                            + ": name its file, ctrl-ha.db or ctrl.db",
+                    "there is no OpenZiti controller database at " + store
+                            + ": specify the file, ctrl-ha.db or ctrl.db",
                     e);
         } catch (IOException e) {
             throw new NodeException(String.valueOf(e.getMessage()), e);
@@ -146,8 +146,8 @@ public final class ModelImport {
         if (!reasons.isEmpty()) {
             int more = reasons.size() - REASONS_TOLD;
             throw new NodeException(
-                    "nothing was taken over from " + store + ". Change or delete these with the OpenZiti"
-                            + " controller first:\n  "
+                    "nothing was imported from " + store
+                            + ". Change or delete these in the OpenZiti controller first:\n  "
                             + String.join("\n  ", reasons.subList(0, Math.min(reasons.size(), REASONS_TOLD)))
                             + (more > 0 ? "\n  and " + more + " more" : ""));
         }

@@ -94,15 +94,15 @@ final class OpenZitiStore {
         try (BoltFile file = BoltFile.open(path)) {
             BoltBucket root = file.root()
                     .bucket("ziti")
-                    .orElseThrow(() -> new IOException(path + " has no model of an OpenZiti controller"));
+                    .orElseThrow(() -> new IOException(path + " contains no OpenZiti controller model"));
             long version =
                     root.bucket("versions").map(v -> v.integer("edge", 0)).orElse(0L);
             if (version < OLDEST || version > NEWEST) {
-                throw new IOException(path + " has version " + version + " of OpenZiti's data (expected: " + OLDEST
+                throw new IOException(path + " has OpenZiti database version " + version + " (expected: " + OLDEST
                         + " or " + NEWEST + "); "
                         + (version < OLDEST
-                                ? "start a controller of OpenZiti 2.1 with it once, which brings it up to date"
-                                : "this version of ziti-pekko does not know it yet"));
+                                ? "start an OpenZiti 2.1 controller on it once to migrate it"
+                                : "this version of ziti-pekko does not support it yet"));
             }
             OpenZitiStore store = new OpenZitiStore(root);
             store.readAll();
@@ -131,7 +131,7 @@ final class OpenZitiStore {
         read("identities", "identities", Identities.TYPE, this::identity, (id, b) -> !isOfRouter(b));
         readRouters();
         read("authenticators", "authenticators", Authenticators.TYPE, StoredIdentities::authenticator, (id, b) -> true);
-        read("mfas", "second factors", Mfas.TYPE, StoredIdentities::mfa, OpenZitiStore::every);
+        read("mfas", "MFA enrollments", Mfas.TYPE, StoredIdentities::mfa, OpenZitiStore::every);
         read("enrollments", "enrollments", Enrollments.TYPE, StoredIdentities::enrollment, OpenZitiStore::every);
         read("postureChecks", "posture checks", PostureChecks.TYPE, StoredServices::postureCheck, OpenZitiStore::every);
         read(
@@ -201,7 +201,7 @@ final class OpenZitiStore {
         if (gone.isEmpty()) {
             return identity;
         }
-        notes.add(label("identities", id, b) + ": its hosting costs and precedences for deleted services are left out: "
+        notes.add(label("identities", id, b) + ": skipped its hosting costs and precedences for deleted services: "
                 + String.join(", ", gone));
         costs.keySet().removeAll(gone);
         precedences.keySet().removeAll(gone);
@@ -334,7 +334,7 @@ final class OpenZitiStore {
             want(kind, label(kind, id, b), view -> new Change.Put<>(EdgeRouters.TYPE, router, null));
         });
         // Identities of router tunnelers are created with their routers. Then they receive their old settings.
-        String ofRouters = "identities of routers";
+        String ofRouters = "router identities";
         forEach("identities", ofRouters, (id, b) -> {
             if (isOfRouter(b) && twins.contains(id)) {
                 Identity twin = identity(id, b);

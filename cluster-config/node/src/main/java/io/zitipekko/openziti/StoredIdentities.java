@@ -95,7 +95,7 @@ final class StoredIdentities {
                         b.requiredText("updbUsername"), b.requiredText("updbSalt"), b.requiredText("updbPassword"))
                 : new Authenticator.Certificate(
                         fingerprint(b, "certFingerprint")
-                                .orElseThrow(() -> new IllegalArgumentException("a certificate without fingerprint")),
+                                .orElseThrow(() -> new IllegalArgumentException("a certificate without a fingerprint")),
                         b.text("certPem").orElse(""),
                         b.bool("isIssuedByNetwork", false),
                         fingerprint(b, "unverifiedCertFingerprint").orElse(null),
@@ -175,7 +175,7 @@ final class StoredIdentities {
                 .meta(meta(b))
                 .name(name(b))
                 .fingerprint(fingerprint(b, "fingerprint")
-                        .orElseThrow(() -> new IllegalArgumentException("an authority without fingerprint")))
+                        .orElseThrow(() -> new IllegalArgumentException("a CA without a fingerprint")))
                 .certPem(b.requiredText("certPem"))
                 .verified(b.bool("isVerified", false))
                 .verificationToken(b.requiredText("verificationToken"))

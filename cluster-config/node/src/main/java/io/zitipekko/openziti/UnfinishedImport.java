@@ -27,7 +27,7 @@ public final class UnfinishedImport {
     public static Optional<NodeException> refusal(Path folder) {
         return Files.exists(folder.resolve(FILE))
                 ? Optional.of(new NodeException("the import of an OpenZiti controller into data folder '" + folder
-                        + "' was interrupted, so a part of the model is missing: remove lock, network, raft and " + FILE
+                        + "' was interrupted, so the model is incomplete: remove lock, network, raft and " + FILE
                         + " from that folder, and run the import again"))
                 : Optional.empty();
     }
@@ -40,8 +40,7 @@ public final class UnfinishedImport {
             DurableFile.sync(folder);
         } catch (IOException e) {
             throw new NodeException(
-                    "data folder '" + folder + "' cannot be written (" + Explanation.of(e)
-                            + "): nothing was taken over",
+                    "data folder '" + folder + "' cannot be written (" + Explanation.of(e) + "): nothing was imported",
                     e);
         }
     }

@@ -30,8 +30,8 @@ public final class FileOwner {
             return owner.equals(ROOT)
                     ? Optional.empty()
                     : Optional.of(file + " belongs to the user '" + owner
-                            + "', whose node could not use the files of root: run this command as that user, for example"
-                            + " with 'sudo -u " + owner + " …'");
+                            + "', whose node could not use files owned by root: run this command as that user, for"
+                            + " example with 'sudo -u " + owner + " …'");
         } catch (IOException e) {
             throw new UncheckedIOException("the owner of " + file + " cannot be read: " + Explanation.of(e), e);
         }

@@ -123,9 +123,9 @@ public final class IssuedCertificate {
         try (Stream<Path> keys = Files.list(own.getParent())) {
             Path other = keys.filter(this::fits)
                     .findFirst()
-                    .orElseThrow(() -> new PkiException("no key in " + own.getParent() + " belongs to "
+                    .orElseThrow(() -> new PkiException("no key in " + own.getParent() + " matches "
                             + folder.chainFile(authority, name) + ": put its key there as " + own.getFileName()
-                            + ", or make a new certificate with 'pki create'"));
+                            + ", or create a new certificate with 'pki create'"));
             PkiFolder.write(own, Files.readString(other), "rw-------");
         } catch (IOException e) {
             throw new UncheckedIOException("the keys in " + own.getParent() + " cannot be read: " + e.getMessage(), e);
@@ -149,7 +149,8 @@ public final class IssuedCertificate {
             return purposes == null || purposes.contains(purpose);
         } catch (CertificateParsingException e) {
             throw new PkiException(
-                    "the purposes of " + folder.chainFile(authority, name) + " cannot be read: " + e.getMessage());
+                    "the extended key usage of " + folder.chainFile(authority, name) + " cannot be read: "
+                            + e.getMessage());
         }
     }
 }

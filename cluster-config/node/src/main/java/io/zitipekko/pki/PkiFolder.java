@@ -106,9 +106,10 @@ public final class PkiFolder {
         CertificateAuthority above = authority(issuer, "root");
         int levels = above.levelsBelow();
         if (levels == 0) {
-            throw new PkiException("the certificate of authority '" + issuer
-                    + "' allows no other authority below it (pathlen): use it itself, with '--ca-name " + issuer
-                    + "' when you create certificates, and in edge.enrollment.signingCert of the controllers' files");
+            throw new PkiException("CA '" + issuer
+                    + "' allows no intermediate CA below it (pathlen): use it directly, with '--ca-name " + issuer
+                    + "' when you create certificates, and in edge.enrollment.signingCert of the controllers'"
+                    + " config files");
         }
         CertificateAuthority made = above.issueIntermediate(
                 commonName(name), KeyPairs.p256(), trustDomain, Math.min(1, levels - 1), AUTHORITY_VALIDITY);
@@ -152,9 +153,8 @@ public final class PkiFolder {
     /** @param kind the kind of authority that a user would have to make if it is missing */
     private CertificateAuthority authority(String name, String kind) {
         if (!Files.exists(chainFile(name, name))) {
-            throw new PkiException("no authority '" + name + "' under " + root
-                    + ": make it first with '" + ProgramName.typed() + " pki create " + kind
-                    + " --pki-root " + root
+            throw new PkiException("no CA '" + name + "' under " + root + ": create it first with '"
+                    + ProgramName.typed() + " pki create " + kind + " --pki-root " + root
                     + " --trust-domain DOMAIN --name " + name + "'");
         }
         try {
@@ -163,7 +163,7 @@ public final class PkiFolder {
                     Pem.privateKey(SavedText.readAscii(keyFile(name, name), MAX_PEM)),
                     clock);
         } catch (IOException e) {
-            throw new PkiException("authority '" + name + "' under " + root + " cannot be read: " + Explanation.of(e));
+            throw new PkiException("CA '" + name + "' under " + root + " cannot be read: " + Explanation.of(e));
         }
     }
 
@@ -200,9 +200,9 @@ public final class PkiFolder {
         CertificateAuthority authority = authority(issuer);
         Optional<X509Certificate> old = certificate(issuer, fileName);
         if (old.isPresent() && !replacing) {
-            throw new PkiException("certificate '" + fileName + "' exists, until "
+            throw new PkiException("certificate '" + fileName + "' already exists, valid until "
                     + old.get().getNotAfter().toInstant() + " (" + chainFile(issuer, fileName)
-                    + "): --force replaces it and keeps its key; another --file makes a second one");
+                    + "): --force replaces it and keeps its key; a different --file creates a second one");
         }
         FileOwner.refusal(chainFile(issuer, fileName)).ifPresent(reason -> {
             throw new PkiException(reason);
@@ -279,7 +279,7 @@ public final class PkiFolder {
                 }
             }
         } catch (CertificateParsingException e) {
-            throw new PkiException("the names of the old certificate cannot be read: " + e.getMessage());
+            throw new PkiException("the SANs of the old certificate cannot be read: " + e.getMessage());
         }
         return new AlternativeNames(dns, ips, uris, emails);
     }
@@ -302,7 +302,7 @@ public final class PkiFolder {
     private void requireAbsent(String name) {
         if (hasAuthority(name)) {
             throw new PkiException(
-                    "authority '" + name + "' exists under " + root + ": choose another name, or another --pki-root");
+                    "CA '" + name + "' already exists under " + root + ": choose another name, or another --pki-root");
         }
     }
 
@@ -317,7 +317,7 @@ public final class PkiFolder {
     public static void requireWritable(Path file) {
         try {
             if (Files.isDirectory(file)) {
-                throw new IOException("it is a folder: name a file in it");
+                throw new IOException("it is a folder: specify a file in it");
             }
             if (WholeFile.isDevice(file)) {
                 if (!Files.isWritable(file)) {

@@ -205,7 +205,7 @@ final class ControllerConfigReaderTest {
         ControllerConfig file = read(unnamed);
         assertThat(file.settings().control().advertise()).isEqualTo(TransportAddress.tls("ctrl.example", 6262));
         assertThat(file.warnings())
-                .anyMatch(w -> w.contains("advertiseAddress is missing, so routers are told tls:ctrl.example:6262"));
+                .anyMatch(w -> w.contains("advertiseAddress is missing, so tls:ctrl.example:6262 is advertised to routers"));
 
         String reached =
                 unnamed.replace("    address: localhost:1280\n  enr", "    address: network.example:1280\n  enr");
@@ -276,7 +276,7 @@ final class ControllerConfigReaderTest {
         assertThat(file).isNotEqualTo(FULL);
 
         assertThat(read(file.replace(" LOCAL", "")).warnings())
-                .anyMatch(w -> w.contains("redirectURIs: SDKs, tunnelers and the command line cannot log in"));
+                .anyMatch(w -> w.contains("redirectURIs: SDKs, tunnelers and the CLI cannot log in"));
         assertThat(read(file.replace(" LOCAL", ", 'http://localhost:*/auth/callback'"))
                         .warnings())
                 .noneMatch(w -> w.contains("redirectURIs"));
@@ -299,7 +299,7 @@ final class ControllerConfigReaderTest {
         for (String incomplete : List.of(options, "{path: help}")) {
             ControllerConfig file = read(page.replace(options, incomplete));
             assertThat(file.web().get(0).pages()).isEmpty();
-            assertThat(file.warnings()).anyMatch(w -> w.contains("is missing, so this page is left out"));
+            assertThat(file.warnings()).anyMatch(w -> w.contains("is missing, so this page is not served"));
         }
         for (String wrong : List.of("edge", "../x", "..", "a/b")) {
             ControllerConfig file = read(page.replace(options, "{path: " + wrong + ", location: /srv/help}"));
@@ -369,7 +369,7 @@ final class ControllerConfigReaderTest {
 
         assertThat(file.warnings())
                 .anyMatch(w -> w.contains("colour has no effect"))
-                .anyMatch(w -> w.contains("without effect here: healthChecks.boltCheck"))
+                .anyMatch(w -> w.contains("these keys have no effect here: healthChecks.boltCheck"))
                 .anyMatch(w -> w.contains("there is no file 'index.html' in /opt/zac"))
                 .anyMatch(w -> w.contains("edge.api.sessionTimeout: 0s is shorter than 1m"))
                 .noneMatch(w -> w.contains("mgmt"))
@@ -471,7 +471,7 @@ final class ControllerConfigReaderTest {
 
         assertThat(file.web()).extracting(ControllerConfig.WebServer::name).containsExactly("client-management", "old");
         assertThat(file.warnings())
-                .anyMatch(w -> w.contains("web server 'figures' is left out"))
+                .anyMatch(w -> w.contains("web server 'figures' is ignored"))
                 .anyMatch(w -> w.contains("web[2].options.minTLSVersion") && w.contains("TLS1.1"))
                 .anyMatch(w -> w.contains("web[2].apis[0].options.colour has no effect"));
     }
@@ -646,7 +646,7 @@ final class ControllerConfigReaderTest {
         assertThat(file.cluster().timing().electionMax()).isEqualTo(Duration.ofSeconds(4));
         assertThat(file.cluster().timing().proposal()).isEqualTo(Duration.ofSeconds(20));
         assertThat(file.warnings())
-                .anyMatch(w -> w.contains("without effect here: cluster.snapshotInterval"))
+                .anyMatch(w -> w.contains("these keys have no effect here: cluster.snapshotInterval"))
                 .anyMatch(w -> w.contains("cluster.colour has no effect"))
                 .noneMatch(w -> w.contains("heartbeatTimeout"));
     }
@@ -677,7 +677,7 @@ final class ControllerConfigReaderTest {
         ControllerConfig file = read(FULL.replace("raft\n", "raft\n  heartbeatTimeout: 2s\n"));
 
         assertThat(file.cluster()).isEqualTo(ControllerConfig.Cluster.LONE);
-        assertThat(file.warnings()).anyMatch(w -> w.contains("without effect here: cluster.heartbeatTimeout"));
+        assertThat(file.warnings()).anyMatch(w -> w.contains("these keys have no effect here: cluster.heartbeatTimeout"));
     }
 
     @Test

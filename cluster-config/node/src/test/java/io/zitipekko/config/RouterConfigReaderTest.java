@@ -260,7 +260,7 @@ final class RouterConfigReaderTest {
     void warnsOfALinkListenerThatNoRouterCanDial() throws IOException {
         read(FULL.replace("advertise: tls:localhost:10080", "advertise: tcp:localhost:10080"));
 
-        assertThat(warnings).anyMatch(w -> w.contains("tcp:localhost:10080") && w.contains("begins with tls:"));
+        assertThat(warnings).anyMatch(w -> w.contains("tcp:localhost:10080") && w.contains("starts with tls:"));
     }
 
     @Test
@@ -272,7 +272,7 @@ final class RouterConfigReaderTest {
                 .anyMatch(w -> w.contains("metrics.messageQueueSize has no effect"))
                 .anyMatch(w -> w.contains("edge.heartbeatIntervalSeconds"))
                 .anyMatch(
-                        w -> w.contains("without effect here") && w.contains("link.listeners[0].options.outQueueSize"))
+                        w -> w.contains("these keys have no effect here") && w.contains("link.listeners[0].options.outQueueSize"))
                 .noneMatch(w -> w.contains("getSessionTimeout"))
                 .allMatch(w -> w.contains("router.yml"));
     }

@@ -68,7 +68,7 @@ final class YamlFileTest {
 
     @Test
     void aRefusalThatQuotesALineEndStaysOneLine() {
-        refused(() -> load("a: &\n {*a}"), "not YAML: line 1", "\\n");
+        refused(() -> load("a: &\n {*a}"), "invalid YAML: line 1", "\\n");
         refused(() -> load("port: \"12\\n80\"").integer("port", 0, 65_535), "port", "12\\n80");
     }
 
@@ -113,7 +113,7 @@ final class YamlFileTest {
         assertThat(root.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("line 4: 'audit' stands here for the second time");
+                .startsWith("line 4: duplicate key 'audit'");
     }
 
     @Test
@@ -137,7 +137,7 @@ final class YamlFileTest {
         assertThat(root.bool("NO")).contains(true);
         assertThat(root.requiredSection("sans").texts("dns")).containsExactly("NO", "012", "off");
         assertThat(root.text("none")).isEmpty();
-        refused(() -> root.integer("zip", 0, 9999), "zip", "'01234'", "without zeros before it");
+        refused(() -> root.integer("zip", 0, 9999), "zip", "'01234'", "without leading zeros");
     }
 
     @Test
@@ -204,7 +204,7 @@ final class YamlFileTest {
                 .requiredSection("edge");
 
         refused(() -> edge.integer("port", 1, 65535), "edge.port", "70000", "1 to 65535");
-        refused(() -> edge.text("name"), "edge.name", "a text");
+        refused(() -> edge.text("name"), "edge.name", "a string");
         refused(() -> edge.duration("wait"), "edge.wait", "soon", "30s");
         refused(() -> edge.address("at"), "edge.at", "nowhere", "type:host:port");
         refused(() -> edge.sections("list"), "edge.list", "a list");
@@ -219,8 +219,8 @@ final class YamlFileTest {
         refused(() -> YamlFile.load(folder.resolve("none.yml"), n -> null), "none.yml", "no such file");
         refused(() -> load("- a\n- b\n"), "node.yml", "YAML map");
         refused(() -> load(""), "node.yml", "YAML map");
-        refused(() -> load("a: [1, 2\nb: }"), "node.yml", "not YAML");
-        refused(() -> load("a: !!java.net.URL [\"http://localhost/\"]"), "node.yml", "not YAML");
+        refused(() -> load("a: [1, 2\nb: }"), "node.yml", "invalid YAML");
+        refused(() -> load("a: !!java.net.URL [\"http://localhost/\"]"), "node.yml", "invalid YAML");
     }
 
     @Test

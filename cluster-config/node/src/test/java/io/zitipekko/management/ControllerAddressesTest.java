@@ -34,7 +34,7 @@ class ControllerAddressesTest {
     void anotherControllerGetsAChangeThatWasNotTried() {
         assertThat(ControllerAddresses.mayRepeat("POST", 503, "no leader; nothing was changed"))
                 .isTrue();
-        assertThat(ControllerAddresses.mayRepeat("POST", 503, "the next leader may still make this change"))
+        assertThat(ControllerAddresses.mayRepeat("POST", 503, "the next leader may still apply this change"))
                 .isFalse();
     }
 

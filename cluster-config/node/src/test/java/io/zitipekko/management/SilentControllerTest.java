@@ -138,7 +138,7 @@ class SilentControllerTest {
         try (ManagementChannel channel = open(0)) {
             assertThatThrownBy(channel::next)
                     .isInstanceOf(ManagementException.class)
-                    .hasMessage("the controller has not answered within 0.3 s");
+                    .hasMessage("the controller did not respond within 0.3 s");
         }
     }
 

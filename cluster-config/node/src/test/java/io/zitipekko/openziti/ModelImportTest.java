@@ -460,18 +460,18 @@ final class ModelImportTest {
         stored.identity("host-1", "host", certificate());
         takeOver();
 
-        assertThatThrownBy(this::takeOver).hasMessageContaining("has a model of its own already");
+        assertThatThrownBy(this::takeOver).hasMessageContaining("already has a model");
     }
 
     @Test
     void refusesOtherFilesWithAReason() throws Exception {
         Path store = folder.resolve("some.db");
         assertThatThrownBy(() -> read(store))
-                .hasMessageContaining("there is no store")
+                .hasMessageContaining("there is no OpenZiti controller database")
                 .hasMessageContaining("some.db");
 
         Files.write(store, new byte[10_000]);
-        assertThatThrownBy(() -> read(store)).hasMessageContaining("is not the store of an OpenZiti controller");
+        assertThatThrownBy(() -> read(store)).hasMessageContaining("is not an OpenZiti controller database");
 
         Map<String, Object> old = new LinkedHashMap<>(Map.of("versions", Map.of("edge", int64(30))));
         BoltWriter.write(store, Map.of("ziti", old));
@@ -483,7 +483,7 @@ final class ModelImportTest {
             whole[i] = (byte) 0xff;
         }
         Files.write(store, whole);
-        assertThatThrownBy(() -> read(store)).hasMessageContaining("damaged");
+        assertThatThrownBy(() -> read(store)).hasMessageContaining("corrupt");
     }
 
     private void read(Path store) throws Exception {

@@ -92,7 +92,7 @@ final class AuditIT {
         AuthenticationEvent wrong =
                 awaited(AuthenticationEvent.class, e -> e.reason().contains("wrong password"));
         AuthenticationEvent nobody =
-                awaited(AuthenticationEvent.class, e -> e.reason().contains("no user"));
+                awaited(AuthenticationEvent.class, e -> e.reason().contains("no such user"));
         assertThat(wrong.identityId()).isEqualTo(success.identityId()).isNotNull();
         assertThat(nobody.identityId()).isNull();
         assertThat(List.of(success, wrong, nobody))
@@ -176,7 +176,7 @@ final class AuditIT {
                 e -> e.message().startsWith("connection refused: ")
                         && !e.message().contains("ALPN"));
         awaited(AlertEvent.class, e -> e.message()
-                .endsWith("client offers ALPN [ziti-ctrl], served here are [, ziti-link, ziti-edge]"));
+                .endsWith("client offers ALPN [ziti-ctrl], but this listener serves [, ziti-link, ziti-edge]"));
         assertThat(link.details())
                 .anyMatch(detail -> detail.startsWith("from: 127.0.0.1:"))
                 .anyMatch(detail -> detail.startsWith("what: TLS handshake at ") && detail.endsWith(":" + router));

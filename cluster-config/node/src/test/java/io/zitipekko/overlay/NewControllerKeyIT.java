@@ -57,7 +57,7 @@ class NewControllerKeyIT {
         LocalNetwork.awaitUntil("the token is signed anew", () -> !token(alice).equals(handedOut));
 
         assertThatThrownBy(() -> Enrollment.withOneTimeToken(handedOut))
-                .hasMessageContaining("the controller has a new key since");
+                .hasMessageContaining("the controller's key has changed since");
         assertThat(Enrollment.withOneTimeToken(token(alice)).cert()).isNotEmpty();
         assertThat(network.management().get("network-jwts").toString()).isNotEqualTo(ofNetwork);
 

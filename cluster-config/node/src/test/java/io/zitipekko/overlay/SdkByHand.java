@@ -140,7 +140,7 @@ public final class SdkByHand implements AutoCloseable {
                         Map.of("Authorization", "Bearer " + token, "Content-Type", "application/json"),
                         "{}"));
         if (answer.status() != 200) {
-            throw new IllegalStateException("log-in refused: " + answer.status() + " " + answer.body());
+            throw new IllegalStateException("login refused: " + answer.status() + " " + answer.body());
         }
         JsonNode session;
         try {

@@ -44,7 +44,7 @@ class PkiFolderTest {
 
         assertThatThrownBy(() -> pki.createNode("root-ca", "ctrl1", "ctrl1", List.of(), List.of(), ID))
                 .isInstanceOf(PkiException.class)
-                .hasMessageContaining("'ctrl1' exists")
+                .hasMessageContaining("'ctrl1' already exists")
                 .hasMessageContaining("--force");
         assertThat(leaf(chain)).isEqualTo(first);
 
@@ -118,7 +118,7 @@ class PkiFolderTest {
                 .validate(CertificateFactory.getInstance("X.509").generateCertPath(presented.subList(0, 3)), trust);
         assertThatThrownBy(() -> pki.createIntermediate("no-level", "second", "example.net"))
                 .isInstanceOf(PkiException.class)
-                .hasMessageContaining("'no-level' allows no other authority below it")
+                .hasMessageContaining("'no-level' allows no intermediate CA below it")
                 .hasMessageContaining("--ca-name no-level");
         assertThatThrownBy(() -> pki.createIntermediate("intermediate-ca", "third", "example.net"))
                 .isInstanceOf(PkiException.class);

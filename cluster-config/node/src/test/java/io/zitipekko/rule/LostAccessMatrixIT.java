@@ -241,7 +241,7 @@ final class LostAccessMatrixIT {
             assertLost(scene, row.loser(), RuleScene::assertShutOut);
             assertThatThrownBy(() -> signer.connect(
                             overlay, ofClient ? scene.clientFile : scene.hostFile, MiniOverlay.CLIENT_ROUTER))
-                    .hasMessageContaining("log-in refused: 401");
+                    .hasMessageContaining("login refused: 401");
         }
     }
 

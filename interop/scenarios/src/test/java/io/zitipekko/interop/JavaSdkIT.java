@@ -111,7 +111,7 @@ final class JavaSdkIT {
     void aHostThatWasTooSlowForOneDialAcceptsTheNext(SharedNetwork net) throws Exception {
         net.javaHost().whileFrozen(() -> assertThatThrownBy(() -> net.ours().exchange(net.ourClient(), OPEN, 100))
                 .hasStackTraceContaining("timed out"));
-        net.javaHost().awaitLine("@not-accepted the dial's time was over", PATIENCE);
+        net.javaHost().awaitLine("@not-accepted the dial deadline has passed", PATIENCE);
 
         OurSdk.Exchange exchange = net.ours().exchange(net.ourClient(), OPEN, 100);
 

@@ -88,9 +88,10 @@ public final class ClusterSection {
             named = e.getMessage();
         }
         if (!named.equals(expected.toString())) {
-            throw new ConfigException(cluster.at("pekko") + ": the certificate in identity.cert names " + named
-                    + " (expected: " + expected + ", by which the other controllers know this one): renew it with '"
-                    + ProgramName.typed() + " pki renew --spiffe-id " + expected
+            throw new ConfigException(cluster.at("pekko") + ": the certificate in identity.cert has " + named
+                    + " (expected: " + expected
+                    + ", which identifies this controller to the cluster): renew it with '" + ProgramName.typed()
+                    + " pki renew --spiffe-id " + expected
                     + certificates.stream().map(file -> " " + file).collect(Collectors.joining()) + "'");
         }
     }
@@ -130,8 +131,8 @@ public final class ClusterSection {
         root.tolerate("pekko");
         if (root.has("pekko")) {
             warnings.add(
-                    file + ": the section pekko at the top has no effect, nor have its seeds: the address for other"
-                            + " controllers is cluster.pekko, and they are added with '" + ProgramName.typed()
+                    file + ": the top-level pekko section has no effect, and neither do its seeds: set the"
+                            + " cluster address in cluster.pekko, and add controllers with '" + ProgramName.typed()
                             + " agent cluster add'");
         }
     }

@@ -81,11 +81,11 @@ public final class EventsSection {
                     .ifPresent(kind ->
                             warnings.add(wanted.wrong("include", kind, String.join(", ", EventSubscription.entities()))
                                             .getMessage()
-                                    + "; it selects nothing"));
+                                    + "; it matches no events"));
             if (subscription.isPublished()) {
                 subscriptions.add(subscription);
             } else {
-                warnings.add(wanted.at("type") + ": there are no events of type '" + subscription.type() + "' here");
+                warnings.add(wanted.at("type") + ": events of type '" + subscription.type() + "' are not supported");
             }
         }
         Section handler = entry.requiredSection("handler");
@@ -101,7 +101,7 @@ public final class EventsSection {
             }
             return interval;
         } catch (ConfigException e) {
-            warnings.add(e.getMessage() + "; the interval is 5m");
+            warnings.add(e.getMessage() + "; using an interval of 5m");
             return EventSubscription.DEFAULT_INTERVAL;
         }
     }

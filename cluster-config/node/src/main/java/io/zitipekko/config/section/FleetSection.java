@@ -26,12 +26,12 @@ public final class FleetSection {
             return Optional.empty();
         }
         if (!join.get().equals("cluster")) {
-            throw ctrl.wrong("join", join.get(), "cluster, or no such key for ordinary control channels");
+            throw ctrl.wrong("join", join.get(), "cluster, or omit the key for regular control channels");
         }
         return Optional.of(port(root.section("fleet")
                 .orElseThrow(() -> new ConfigException(ctrl.at("join")
-                        + ": cluster needs a section 'fleet' with host and port, at which the other members reach this"
-                        + " router"))));
+                        + ": cluster needs a 'fleet' section with the host and port at which the other members"
+                        + " reach this router"))));
     }
 
     private static FleetPort port(Section fleet) {

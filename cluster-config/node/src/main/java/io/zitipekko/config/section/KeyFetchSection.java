@@ -68,7 +68,7 @@ public final class KeyFetchSection {
         return section.texts(key).stream()
                 .map(text -> {
                     if (!HOST_NAME.matcher(text.strip()).matches() || AddressRange.isAddress(text.strip())) {
-                        throw section.wrong(key, text, "a host name such as idp.example.com or *.example.com");
+                        throw section.wrong(key, text, "a hostname such as idp.example.com or *.example.com");
                     }
                     return text.strip();
                 })

@@ -18,8 +18,8 @@ final class MemberHost {
             throw section.wrong(
                     "host",
                     host,
-                    "an IP address, or a DNS name of letters, digits and hyphens whose last label begins with a letter;"
-                            + " other members cannot reach a name with an underscore");
+                    "an IP address, or a DNS name of letters, digits and hyphens whose last label starts"
+                            + " with a letter; other members cannot reach a name with an underscore");
         }
         return host;
     }
@@ -32,7 +32,7 @@ final class MemberHost {
     private static Optional<String> read(Section section, String key) {
         Optional<String> host = section.text(key).map(String::strip);
         if (host.isPresent() && !HOST.matcher(host.get()).matches()) {
-            throw section.wrong(key, host.get(), "a host name or an address, without a port");
+            throw section.wrong(key, host.get(), "a hostname or an address, without a port");
         }
         return host;
     }

@@ -41,8 +41,8 @@ public final class OidcSection {
         if (oidc.has(key) && wanted.compareTo(Duration.ZERO) > 0) {
             throw FixedLimits.stricter(oidc, key, GoDuration.text(least) + " or more");
         }
-        warnings.add(oidc.at(key) + ": " + oidc.text(key).orElse(GoDuration.text(wanted)) + " is too short, "
-                + GoDuration.text(least) + " is used");
+        warnings.add(oidc.at(key) + ": " + oidc.text(key).orElse(GoDuration.text(wanted)) + " is too short, using "
+                + GoDuration.text(least));
         return least;
     }
 }

@@ -49,17 +49,17 @@ final class PagesSection {
                 options.flatMap(o -> o.text("path")).or(() -> console ? Optional.of(ZAC) : Optional.empty());
         if (options.isEmpty() || location.isEmpty() || path.isEmpty()) {
             warnings.add(file + ": " + api.at("options") + ": " + (location.isEmpty() ? "location" : "path")
-                    + " is missing, so this page is left out");
+                    + " is missing, so this page is not served");
             return false;
         }
         // '/zac' and 'zac/' can only mean 'zac'.
         String part = path.get().replaceAll("^/|/$", "");
         if (!part.matches("[A-Za-z0-9._~-]+") || part.matches("\\.+") || TAKEN.contains(part)) {
-            leftOut(options.get(), path.get(), "one part of a web address, none of " + TAKEN);
+            leftOut(options.get(), path.get(), "a single URL path segment, none of " + TAKEN);
             return false;
         }
         if (!isFree(part)) {
-            leftOut(options.get(), path.get(), "another path for each page of a web server");
+            leftOut(options.get(), path.get(), "a different path for each page of a web server");
             return false;
         }
         pages.add(page(options.get(), part, location.get(), console));
@@ -74,7 +74,7 @@ final class PagesSection {
 
     private void leftOut(Section options, String path, String expected) {
         warnings.add(file + ": " + options.at("path") + ": '" + path + "', expected: " + expected
-                + "; so this page is left out");
+                + "; so this page is not served");
     }
 
     private WebPage page(Section options, String path, String folder, boolean console) {
@@ -82,7 +82,7 @@ final class PagesSection {
         Path location = location(options, folder);
         if (!Files.isReadable(location.resolve(index))) {
             warnings.add(file + ": " + options.at("location") + ": there is no file '" + index + "' in " + location
-                    + ", so https://…/" + path + " shows nothing until it is there");
+                    + ", so https://…/" + path + " shows nothing until it exists");
         }
         return new WebPage(
                 path, location, index, console && !path.equals(ASSETS) && isFree(ASSETS) ? List.of(ASSETS) : List.of());

@@ -76,7 +76,7 @@ public final class Section {
             return Optional.empty();
         }
         if (v instanceof Map || v instanceof List) {
-            throw wrong(key, v, "a text");
+            throw wrong(key, v, "a string");
         }
         return Optional.of(String.valueOf(v));
     }
@@ -93,7 +93,7 @@ public final class Section {
         }
         String text = String.valueOf(v).strip().replace("_", "");
         if (ZEROS_BEFORE.matcher(text).lookingAt()) {
-            throw wrong(key, v, "an integer without zeros before it, because some programs would read it as octal");
+            throw wrong(key, v, "an integer without leading zeros, because some programs would read it as octal");
         }
         long n;
         try {
@@ -102,7 +102,7 @@ public final class Section {
             throw wrong(key, v, "an integer");
         }
         if (n < min || n > max) {
-            throw wrong(key, v, "an integer of " + min + " to " + max);
+            throw wrong(key, v, "an integer from " + min + " to " + max);
         }
         return Optional.of((int) n);
     }
@@ -120,7 +120,7 @@ public final class Section {
         } catch (NumberFormatException e) {
             throw wrong(key, v, "a number");
         }
-        throw wrong(key, v, "a number of " + min + " to " + max);
+        throw wrong(key, v, "a number from " + min + " to " + max);
     }
 
     /** True for YAML 1.1's words for true, in any letter case. Everything else is false, as in OpenZiti. */
@@ -215,7 +215,7 @@ public final class Section {
             return list.stream().map(String::valueOf).toList();
         }
         if (v instanceof Map) {
-            throw wrong(key, v, "a list of texts");
+            throw wrong(key, v, "a list of strings");
         }
         return List.of(String.valueOf(v));
     }
@@ -252,8 +252,8 @@ public final class Section {
     }
 
     public ConfigException missing(String key) {
-        return new ConfigException(at(key) + " is missing: add it (a complete file comes from '" + ProgramName.typed()
-                + " create config')");
+        return new ConfigException(at(key) + " is missing: add it ('" + ProgramName.typed()
+                + " create config' generates a complete file)");
     }
 
     public ConfigException wrong(String key, Object value, String expected) {

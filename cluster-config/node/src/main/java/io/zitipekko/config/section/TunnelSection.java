@@ -36,9 +36,9 @@ public final class TunnelSection {
                     .toList();
         } else if (mode.equals("tproxy") || mode.startsWith("tproxy:")) {
             warnings.add(options.at("mode")
-                    + ": this router hosts services, but mode tproxy also intercepts connections with"
-                    + " the machine's packet filter, and it does not do that: offer services at fixed ports with mode:"
-                    + " proxy, or run ziti-edge-tunnel on this machine");
+                    + ": this router hosts services, but does not intercept connections with the packet filter as"
+                    + " mode tproxy asks: expose services on fixed ports with mode: proxy, or run ziti-edge-tunnel"
+                    + " on this machine");
         } else if (!mode.equals("host")) {
             throw options.wrong("mode", mode, "host, proxy or tproxy");
         }

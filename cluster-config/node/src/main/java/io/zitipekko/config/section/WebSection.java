@@ -86,7 +86,7 @@ public final class WebSection {
             Identity certificates = own.map(config -> Identities.load(config, w.at("identity.cert")))
                     .orElse(identity);
             if (own.isPresent() && certificates.serverChains().isEmpty()) {
-                wrong(w.at("identity.server_cert") + " is missing (expected: the certificate that the server shows)");
+                wrong(w.at("identity.server_cert") + " is missing (expected: the server certificate)");
                 continue;
             }
             List<BindPoint> points = new ArrayList<>();
@@ -94,7 +94,7 @@ public final class WebSection {
                 if (b.has("identity")) {
                     b.tolerate("identity");
                     warnings.add(file + ": " + b.at("identity")
-                            + ": listening on the overlay is not supported, so this bind point is left out");
+                            + ": listening on the overlay is not supported, so this bind point is ignored");
                     continue;
                 }
                 TransportAddress at = TransportAddress.parse("tls:" + hostAndPort(b, "interface"));
@@ -114,8 +114,8 @@ public final class WebSection {
                 bindings.add(OIDC);
             }
             if (bindings.isEmpty() || points.isEmpty()) {
-                warnings.add(file + ": " + w.at("name") + ": web server '" + name + "' is left out: none of its "
-                        + (points.isEmpty() ? "bind points" : "APIs") + " is offered here");
+                warnings.add(file + ": " + w.at("name") + ": web server '" + name + "' is ignored: none of its "
+                        + (points.isEmpty() ? "bind points" : "APIs") + " is supported");
                 continue;
             }
             out.add(new WebServer(
@@ -142,14 +142,15 @@ public final class WebSection {
         if (certificates.coversHost(TransportAddress.parse("tls:" + address).host())) {
             return Optional.of(address);
         }
-        warnings.add(file + ": " + bindPoint.at("newAddress") + ": '" + address + "' has no effect (expected: a host"
-                + " that the server certificate names, one of " + serverHosts(certificates) + ")");
+        warnings.add(file + ": " + bindPoint.at("newAddress") + ": '" + address
+                + "' has no effect (expected: a host in the server certificate, one of " + serverHosts(certificates)
+                + ")");
         return Optional.empty();
     }
 
     /** Health checks of a router serve programs that often do not check its name. A controller's clients always do. */
     private void uncovered(String key, String address, Identity certificates) {
-        wrong(key + ": '" + address + "' (expected: a host that the server certificate names, one of "
+        wrong(key + ": '" + address + "' (expected: a host in the server certificate, one of "
                 + serverHosts(certificates) + ")");
     }
 
@@ -174,10 +175,10 @@ public final class WebSection {
         List<String> hostnames = o.texts("allowedHostnames");
         for (String hostname : hostnames) {
             if (hostname.contains("*")) {
-                throw o.wrong("allowedHostnames", hostname, "exact host names, no patterns");
+                throw o.wrong("allowedHostnames", hostname, "exact hostnames, no patterns");
             }
             if (!certificates.coversHost(hostname)) {
-                warnings.add(file + ": " + o.at("allowedHostnames") + ": no server certificate names " + hostname
+                warnings.add(file + ": " + o.at("allowedHostnames") + ": no server certificate covers " + hostname
                         + ", so it has no effect");
             }
         }
@@ -185,8 +186,8 @@ public final class WebSection {
         RedirectRules rules = RedirectRules.of(redirects, List.of());
         if (!PROGRAMS.stream().allMatch(rules::admitsAfterLogin)) {
             warnings.add(file + ": " + o.at("redirectURIs")
-                    + ": SDKs, tunnelers and the command line cannot log in, because"
-                    + " this list replaces the defaults (expected: also " + RedirectRules.DEFAULT.afterLogin() + ")");
+                    + ": SDKs, tunnelers and the CLI cannot log in, because this list replaces the defaults"
+                    + " (expected: also " + RedirectRules.DEFAULT.afterLogin() + ")");
         }
         return new OidcOptions(redirects, o.texts("postLogoutURIs"), hostnames);
     }
@@ -211,7 +212,7 @@ public final class WebSection {
             } else {
                 a.tolerate("options");
                 warnings.add(
-                        file + ": " + a.at("binding") + ": " + binding + " is not supported yet, so it is left out");
+                        file + ": " + a.at("binding") + ": " + binding + " is not supported yet, so it is ignored");
             }
         }
         if (!w.has("apis")) {
@@ -224,7 +225,7 @@ public final class WebSection {
         String min = tlsVersion(options, "minTLSVersion", TLS_1_2);
         String max = tlsVersion(options, "maxTLSVersion", TLS_1_3);
         if (min.compareTo(TLS_1_2) < 0) {
-            warnings.add(file + ": " + options.at("minTLSVersion") + ": " + min + " has no effect, TLS1.2 is used");
+            warnings.add(file + ": " + options.at("minTLSVersion") + ": " + min + " has no effect, using TLS1.2");
         }
         if (max.compareTo(TLS_1_2) < 0 || max.compareTo(min) < 0) {
             throw options.wrong("maxTLSVersion", max, "TLS1.2 or TLS1.3, and not below minTLSVersion");

@@ -36,7 +36,7 @@ final class AgentChannel {
     void serve() throws IOException {
         Message hello = next();
         if (hello == null || hello.contentType() != ContentTypes.HELLO) {
-            throw new IOException("the first message is no Hello");
+            throw new IOException("the first message is not a Hello");
         }
         Message welcome = Results.success("");
         reply(

@@ -67,12 +67,13 @@ final class ClusterRequests {
                             ControlContentType.INSPECT_RESPONSE,
                             Headers.EMPTY,
                             InspectResponse.newBuilder()
-                                    .addErrors("ziti-pekko does not answer this here: use 'ziti fabric inspect'")
+                                    .addErrors("ziti-pekko does not support this request on the agent socket: use"
+                                            + " 'ziti fabric inspect'")
                                     .build()
                                     .toByteArray());
                 default ->
-                    Results.failure("ziti-pekko does not know request " + request.contentType()
-                            + ": 'ziti-pekko agent' and 'ziti-pekko ops' have its own commands");
+                    Results.failure("ziti-pekko does not support request " + request.contentType()
+                            + ": see 'ziti-pekko agent' and 'ziti-pekko ops' for its own commands");
             };
         } catch (RuntimeException | IOException e) {
             return Results.failure(Explanation.of(Cause.of(e)));

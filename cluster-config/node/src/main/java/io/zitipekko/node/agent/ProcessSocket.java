@@ -91,7 +91,7 @@ public final class ProcessSocket implements AutoCloseable {
             return Optional.of(opened);
         } catch (IOException | UnsupportedOperationException e) {
             TAKEN.set(false);
-            LOG.warn("OpenZiti's command 'ziti agent' cannot find this process: {}: {}", file, Explanation.of(e));
+            LOG.warn("OpenZiti's 'ziti agent' command will not find this process: {}: {}", file, Explanation.of(e));
             return Optional.empty();
         }
     }
@@ -106,7 +106,7 @@ public final class ProcessSocket implements AutoCloseable {
                 // Renews the time of the file's last change.
                 Files.setPosixFilePermissions(opened.file, OWNER_ONLY);
             } catch (IOException e) {
-                LOG.debug("{} may be deleted as an old file: {}", opened.file, Explanation.of(e));
+                LOG.debug("{} may be cleaned up as a stale file: {}", opened.file, Explanation.of(e));
             }
             keepLater(opened);
         });
@@ -154,7 +154,7 @@ public final class ProcessSocket implements AutoCloseable {
             } catch (ClosedChannelException closed) {
                 return;
             } catch (IOException e) {
-                LOG.warn("a command 'ziti agent' could not be accepted: {}", Explanation.of(e));
+                LOG.warn("could not accept a 'ziti agent' connection: {}", Explanation.of(e));
                 // The cause may last, for example too many open files.
                 LockSupport.parkNanos(ACCEPT_AGAIN_NANOS);
             }
@@ -180,10 +180,11 @@ public final class ProcessSocket implements AutoCloseable {
                 // The newer request for capabilities has no other answer from a process that does not know it.
                 case 0x16 -> {}
                 default ->
-                    write(request, "this process is not written in Go, and does not know request " + operation + "\n");
+                    write(request, "this process is not written in Go, and does not support request " + operation
+                            + "\n");
             }
         } catch (IOException e) {
-            LOG.debug("a request of 'ziti agent' ended early: {}", Explanation.of(e));
+            LOG.debug("a 'ziti agent' request was aborted: {}", Explanation.of(e));
         } finally {
             places.release();
         }
@@ -203,7 +204,8 @@ public final class ProcessSocket implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
             if (from.read(bytes) < 0) {
-                throw new IOException("the request ended after " + bytes.position() + " of " + length + " bytes");
+                throw new IOException("the request was truncated after " + bytes.position() + " of " + length
+                        + " bytes");
             }
         }
         return bytes.flip();
@@ -223,7 +225,7 @@ public final class ProcessSocket implements AutoCloseable {
         try {
             request.close();
         } catch (IOException e) {
-            LOG.debug("a connection of 'ziti agent' cannot be closed: {}", Explanation.of(e));
+            LOG.debug("could not close a 'ziti agent' connection: {}", Explanation.of(e));
         }
     }
 

@@ -71,7 +71,7 @@ public record AgentFolder(Path path, long pid, String nodeId) {
             }
         } catch (IOException | NodeException e) {
             LOG.warn(
-                    "the folder of an earlier controller may be left among the temporary files: {}", Explanation.of(e));
+                    "an earlier controller may have left its folder in the temp folder: {}", Explanation.of(e));
         }
     }
 
@@ -132,7 +132,7 @@ public record AgentFolder(Path path, long pid, String nodeId) {
                         addRunning(path, Long.parseLong(name.group(1)), found);
                     }
                 } catch (NoSuchFileException gone) {
-                    LOG.debug("{} is gone: its controller has ended, or has another folder", path);
+                    LOG.debug("{} is gone: its controller has exited, or uses another folder", path);
                 }
             }
         }
@@ -219,9 +219,10 @@ public record AgentFolder(Path path, long pid, String nodeId) {
                                 .toList());
         throw new NodeException(
                 matching.isEmpty()
-                        ? "no such controller runs here as this user (running: " + running
+                        ? "no such controller is running here as this user (running: " + running
                                 + "): start it, or run this command as its user"
-                                + (sendsPassword ? ". Root must name a controller of another user by --pid" : "")
-                        : "several controllers run here: choose one with --app-id or --pid (running: " + running + ")");
+                                + (sendsPassword ? ". As root, select another user's controller with --pid" : "")
+                        : "more than one controller is running here: choose one with --app-id or --pid"
+                                + " (running: " + running + ")");
     }
 }

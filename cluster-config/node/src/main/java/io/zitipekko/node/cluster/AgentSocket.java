@@ -86,8 +86,9 @@ public final class AgentSocket implements AutoCloseable {
             thread(() -> accept(socket), "agent").start();
             keepLater(folder, socket);
         } catch (IOException e) {
-            unusable.because("commands '" + ProgramName.typed() + " agent' cannot reach this controller, because their"
-                    + " socket cannot be made among the temporary files: " + Explanation.of(e));
+            unusable.because("'" + ProgramName.typed()
+                    + " agent' commands cannot reach this controller, because the agent socket cannot be created"
+                    + " in the temp folder: " + Explanation.of(e));
             CompletableFuture.delayedExecutor(tryAgain.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(this::begin);
         }
@@ -115,7 +116,7 @@ public final class AgentSocket implements AutoCloseable {
         try {
             folder.keep();
         } catch (IOException e) {
-            LOG.warn("commands 'ziti-pekko agent' may not find this controller: {}", Explanation.of(e));
+            LOG.warn("'ziti-pekko agent' commands may not find this controller: {}", Explanation.of(e));
         }
         keepLater(folder, socket);
     }
@@ -134,7 +135,7 @@ public final class AgentSocket implements AutoCloseable {
             } catch (ClosedChannelException closed) {
                 return;
             } catch (IOException e) {
-                LOG.warn("a command 'ziti-pekko agent' could not be accepted: {}", Explanation.of(e));
+                LOG.warn("could not accept a 'ziti-pekko agent' connection: {}", Explanation.of(e));
                 // The cause may last, for example too many open files.
                 LockSupport.parkNanos(ACCEPT_AGAIN_NANOS);
             }
@@ -148,7 +149,7 @@ public final class AgentSocket implements AutoCloseable {
                     .join();
             writeLine(command, answer);
         } catch (IOException e) {
-            LOG.debug("a command 'ziti-pekko agent' ended before its answer: {}", Explanation.of(e));
+            LOG.debug("a 'ziti-pekko agent' command disconnected before its response: {}", Explanation.of(e));
         }
     }
 
@@ -175,14 +176,14 @@ public final class AgentSocket implements AutoCloseable {
             return CallLine.content(answer.get(limit.toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
             throw new NodeException(
-                    name + " has not answered within " + GoDuration.text(limit) + ": it may still finish; see '"
+                    name + " did not respond within " + GoDuration.text(limit) + ": it may still finish; see '"
                             + ProgramName.typed() + " agent cluster list', or use a longer --timeout",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NodeException("interrupted", e);
         } catch (IOException | ExecutionException e) {
-            throw new NodeException(name + " does not answer: " + Explanation.of(Cause.of(e)), e);
+            throw new NodeException(name + " is not responding: " + Explanation.of(Cause.of(e)), e);
         }
     }
 
@@ -210,7 +211,7 @@ public final class AgentSocket implements AutoCloseable {
             }
             part.clear();
         }
-        throw new IOException("the other side ended before the end of its line");
+        throw new IOException("the peer closed the connection in the middle of a line");
     }
 
     @Override

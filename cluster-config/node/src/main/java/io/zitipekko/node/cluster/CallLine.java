@@ -35,7 +35,7 @@ final class CallLine {
         try {
             return JSON.writerFor(MemberCall.class).writeValueAsString(call);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("records of texts can always be written", e);
+            throw new IllegalStateException("records of strings can always be serialized", e);
         }
     }
 
@@ -50,12 +50,12 @@ final class CallLine {
             MemberCall call = JSON.readValue(line, MemberCall.class);
             answer = controller && !call.allowedFromControllers()
                     ? CompletableFuture.failedFuture(
-                            new NodeException("this call is for commands on the controller's own machine"))
+                            new NodeException("this call is only allowed from the controller's own machine"))
                     : calls.answer(call);
         } catch (JsonProcessingException e) {
             // The message of this exception could repeat a password.
             answer = CompletableFuture.failedFuture(
-                    new NodeException("this controller does not know the call: do both sides run the same version?"));
+                    new NodeException("this controller does not support the call: do both sides run the same version?"));
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
         }
@@ -80,7 +80,7 @@ final class CallLine {
         try {
             answer = JSON.readTree(line);
         } catch (JsonProcessingException e) {
-            throw new NodeException("the controller's answer cannot be read: do both sides run the same version?", e);
+            throw new NodeException("the controller's response cannot be read: do both sides run the same version?", e);
         }
         if (answer.hasNonNull("refusal")) {
             throw new NodeException(answer.get("refusal").asText());

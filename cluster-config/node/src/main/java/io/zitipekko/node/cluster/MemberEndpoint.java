@@ -156,7 +156,7 @@ public final class MemberEndpoint {
                     .spiffeId()
                     .flatMap(name -> name.controllerIn(trustDomain))
                     .orElseThrow(
-                            () -> new NodeException("its certificate names no controller of this network (expected: "
+                            () -> new NodeException("its certificate does not identify a controller of this network (expected: "
                                     + SpiffeId.controller(trustDomain, "…") + ")"));
         } catch (UntrustedPeerException e) {
             throw new NodeException("its certificate is not trusted: " + Explanation.of(e), e);

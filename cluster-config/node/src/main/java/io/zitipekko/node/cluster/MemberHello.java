@@ -25,7 +25,7 @@ public record MemberHello(String id, String address) {
         MemberHello met =
                 new MemberHello(answer.path("id").asText(), answer.path("address").asText());
         if (met.id().isBlank() || met.address().isBlank()) {
-            throw new NodeException("the controller there gave neither id nor address: does it run the same version?");
+            throw new NodeException("that controller sent neither id nor address: does it run the same version?");
         }
         return met;
     }

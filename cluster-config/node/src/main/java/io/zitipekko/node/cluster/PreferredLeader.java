@@ -38,9 +38,9 @@ public final class PreferredLeader {
     void look() {
         next().ifPresent(id -> cluster.transferLeadership(Optional.of(id)).whenComplete((done, failure) -> {
             if (failure == null) {
-                LOG.info("leadership was handed to {}, which is preferred", id);
+                LOG.info("transferred leadership to preferred leader {}", id);
             } else {
-                LOG.info("leadership was not handed to {}, which is preferred: {}", id, Explanation.of(failure));
+                LOG.info("could not transfer leadership to preferred leader {}: {}", id, Explanation.of(failure));
             }
         }));
     }

@@ -77,7 +77,7 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
                     + " data folder, start it, and add it again";
         }
         if (!member.connected()) {
-            return "out of reach";
+            return "unreachable";
         }
         return member.behind().compareTo(A_MOMENT) > 0
                 ? "behind the leader for " + member.behind().toSeconds() + " s"
@@ -129,7 +129,7 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
                     if (failure != null && onPurpose) {
                         // The API answers after some seconds, even if this takes longer.
                         LOG.warn(
-                                "the controller at {} was not added: {}",
+                                "could not add the controller at {}: {}",
                                 controlAddress,
                                 Explanation.of(Cause.of(failure)));
                     }
@@ -167,6 +167,7 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
             return CompletableFuture.completedFuture(self.json());
         }
         if (call instanceof MemberCall.AskNetwork) {
+            // The start script of the container image looks for these words, also that of 0.1.0.
             return CompletableFuture.failedFuture(
                     new NodeException("controller '" + self.id() + "' has a network already"));
         }
@@ -174,7 +175,7 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
             return cluster.leader().isPresent()
                     ? CompletableFuture.completedFuture(CallLine.object())
                     : CompletableFuture.failedFuture(
-                            new NodeException("no controller leads, so this one may not know the present members"));
+                            new NodeException("no Raft leader, so this controller's member list may be stale"));
         }
         if (call instanceof MemberCall.ListMembers) {
             Optional<String> fault = context.model().fault();
@@ -223,11 +224,12 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
     /** The reason for another number of controllers with a vote; empty if {@code votes} is a good one. */
     static Optional<String> advice(long votes) {
         if (votes == 2) {
-            return Optional.of("2 controllers have a vote, and each change needs both: add a third one");
+            return Optional.of("the cluster has 2 voting members, so quorum needs both: add a third");
         }
         return votes % 2 == 0
                 ? Optional.of(
-                        votes + " controllers have a vote, which is no safer than " + (votes - 1) + ": add one more")
+                        "the cluster has " + votes + " voting members, which tolerates no more failures than "
+                                + (votes - 1) + ": add one more")
                 : Optional.empty();
     }
 }

@@ -56,7 +56,7 @@ public final class WaitingApi {
         body.putObject("meta");
         body.putObject("error")
                 .put("code", "CLUSTER_NO_LEADER")
-                .put("message", "This controller does not serve yet: " + reason + "; " + ModelException.UNTOUCHED);
+                .put("message", "This controller is not ready yet: " + reason + "; " + ModelException.UNTOUCHED);
         return json(UNAVAILABLE, body).addHeader(RawHeader.create("Retry-After", "5"));
     }
 

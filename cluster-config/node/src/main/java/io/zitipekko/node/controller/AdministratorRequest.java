@@ -89,7 +89,8 @@ final class AdministratorRequest {
                         "rw-------");
                 awaitAnswer();
             } catch (IOException e) {
-                throw new NodeException("the running controller cannot be asked through its data folder: " + e, e);
+                throw new NodeException("cannot send the request to the running controller through its data folder: "
+                        + e, e);
             }
         });
     }
@@ -101,13 +102,13 @@ final class AdministratorRequest {
                 lastSign = System.nanoTime();
             } else if (System.nanoTime() - lastSign > SILENCE.multipliedBy(3).toNanos()) {
                 Files.deleteIfExists(request);
-                throw new NodeException("the running controller does not answer: look at its log, or stop it first");
+                throw new NodeException("the running controller is not responding: check its log, or stop it first");
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis() / 5);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new NodeException("interrupted while the running controller was asked", e);
+                throw new NodeException("interrupted while waiting for the running controller", e);
             }
         }
         if (Files.exists(refusal)) {
@@ -129,7 +130,7 @@ final class AdministratorRequest {
                     boolean exists =
                             context.model().view().all(Identities.TYPE).stream().anyMatch(Identity::admin);
                     if (exists) {
-                        LOG.info("this controller has an administrator now");
+                        LOG.info("this controller now has an administrator");
                     }
                     return exists;
                 },
@@ -182,7 +183,7 @@ final class AdministratorRequest {
         } catch (NoSuchFileException notYetOrOver) {
             // The other thread makes and deletes it.
         } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot show that this controller waits for its first administrator: {}", Explanation.of(e));
+            LOG.warn("cannot signal that this controller is waiting for its first administrator: {}", Explanation.of(e));
         }
     }
 

@@ -110,7 +110,7 @@ final class CircuitsFile implements AutoCloseable {
             all.forEach(line -> read(line, known));
         } catch (IOException | RuntimeException e) {
             LOG.warn(
-                    "{} cannot be read to its end, so some open circuits cannot be moved or ended: {}",
+                    "{} cannot be read completely, so some open circuits cannot be rerouted or closed: {}",
                     file,
                     Explanation.of(e));
         }
@@ -129,7 +129,7 @@ final class CircuitsFile implements AutoCloseable {
                 known.put(circuit.circuitId().value(), circuit);
             }
         } catch (IOException | RuntimeException e) {
-            LOG.debug("a line of the circuits is unreadable, perhaps because of a crash: {}", Explanation.of(e));
+            LOG.debug("a line of the circuits file is unreadable, perhaps because of a crash: {}", Explanation.of(e));
         }
     }
 
@@ -172,7 +172,7 @@ final class CircuitsFile implements AutoCloseable {
             }
             damaged = false;
             written = now;
-            waiting.over(file + " is written again");
+            waiting.over(file + " is writable again");
         } catch (IOException | RuntimeException e) {
             waiting.because(e);
         }

@@ -72,11 +72,12 @@ final class ControllerCertificates {
         Set<X509Certificate> late = new LinkedHashSet<>();
         for (X509Certificate one : own()) {
             if (clock.instant().isBefore(one.getNotBefore().toInstant())) {
-                ending.add("the certificate '" + name(one) + "' of this controller is not valid before "
-                        + one.getNotBefore().toInstant() + ", and nobody can connect until then: correct the clock of"
-                        + " this machine if it is late, otherwise replace the certificate");
+                ending.add("controller certificate '" + name(one) + "' is not valid before "
+                        + one.getNotBefore().toInstant()
+                        + ", and nobody can connect until then: correct this machine's clock if it is behind,"
+                        + " otherwise replace the certificate");
             } else if (endsSoon(one, BEFORE_END)) {
-                ending.add("the certificate '" + name(one) + "' of this controller " + end(one)
+                ending.add("controller certificate '" + name(one) + "' " + end(one)
                         + ", and nobody can connect without it");
                 late.add(one);
             }
@@ -86,14 +87,15 @@ final class ControllerCertificates {
         }
         if (endsSoon(signer, BEFORE_END_OF_SIGNER)) {
             ending.add(
-                    "the authority '" + CertificateNames.commonName(signer) + "' " + end(signer)
-                            + ", and nobody can enroll or renew a certificate without it: name a new one in edge.enrollment.signingCert");
+                    "signing CA '" + CertificateNames.commonName(signer) + "' " + end(signer)
+                            + ", and nobody can enroll or renew a certificate without it: set a new CA in"
+                            + " edge.enrollment.signingCert");
         }
         for (Ca ca : thirdParties.get()) {
             if (ca.admitsLogIn()) {
                 X509Certificate authority = Pem.certificates(ca.certPem()).get(0);
                 if (endsSoon(authority, BEFORE_END)) {
-                    ending.add("the third party's authority '" + ca.name() + "' " + end(authority)
+                    ending.add("third-party CA '" + ca.name() + "' " + end(authority)
                             + ", and devices with its certificates cannot log in without a new one");
                 }
             }
@@ -132,7 +134,7 @@ final class ControllerCertificates {
     private void renew(Path file, IssuedCertificate issued) {
         X509Certificate made = issued.renew(List.of(), List.of(), Optional.empty());
         LOG.info(
-                "the certificate {} of this controller is renewed, until {}",
+                "controller certificate {} renewed, valid until {}",
                 file,
                 made.getNotAfter().toInstant());
         for (Supplier<Identity> identity : identities) {
@@ -223,6 +225,6 @@ final class ControllerCertificates {
 
     private String end(X509Certificate certificate) {
         Instant end = certificate.getNotAfter().toInstant();
-        return (end.isAfter(clock.instant()) ? "ends at " : "ended at ") + end;
+        return (end.isAfter(clock.instant()) ? "expires at " : "expired at ") + end;
     }
 }

@@ -25,8 +25,9 @@ public final class ControllerImport {
         var control = file.settings().control();
         if (listens(control.bindHost(), control.bindPort())) {
             return CompletableFuture.failedFuture(
-                    new NodeException("a controller still listens at " + control.bindHost() + ":" + control.bindPort()
-                            + ": stop it first, its store must not change while it is read"));
+                    new NodeException("a controller is still listening at " + control.bindHost() + ":"
+                            + control.bindPort()
+                            + ": stop it first, because its database must not change during the import"));
         }
         if (!ControllerSystem.holdsLog(file)) {
             try {

@@ -44,15 +44,16 @@ public final class ControllerInit {
         }
         return !OtherControllers.namedIn(file).isEmpty() && !ControllerSystem.holdsLog(file)
                 ? CompletableFuture.failedFuture(
-                        new NodeException("the controller must run when it begins a network, because it asks those in"
-                                + " cluster.pekko.others whether they have one: start it, and repeat this command"))
+                        new NodeException("the controller must be running to initialize a cluster, because it first asks"
+                                + " those in cluster.pekko.others whether one exists: start it, and rerun this"
+                                + " command"))
                 : ControllerSystem.whileStopped(
                         file, clock, context -> createAdministrator(context, user, password, name));
     }
 
     /** @throws NodeException when a text is too short or too long */
     public static void check(String user, String password, String name) {
-        check("user name", user, 4);
+        check("username", user, 4);
         check("password", password, 5);
         check("name", name, 4);
     }
@@ -75,8 +76,8 @@ public final class ControllerInit {
             ControllerContext c, Authenticator.Password password, String name) {
         if (c.model().view().all(Identities.TYPE).stream().anyMatch(Identity::defaultAdmin)) {
             return CompletableFuture.failedFuture(new NodeException(
-                    "this controller is already initialized: its store has a default administrator, whose password"
-                            + " 'controller edge reset-password' changes"));
+                    "this controller is already initialized: it has a default administrator; to change"
+                            + " the password, use 'controller edge reset-password'"));
         }
         Instant now = c.clock().instant();
         TimeOrderedIds ids = new TimeOrderedIds(c.clock());

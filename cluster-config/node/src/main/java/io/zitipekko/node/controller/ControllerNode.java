@@ -373,7 +373,7 @@ public final class ControllerNode {
                 c.events(),
                 c.clock());
         ClientContext client = new ClientContext(api, c.sessions(), c.fabric(), NetworkCa.of(settings));
-        LOG.debug("web server {} offers {}", web.name(), web.bindings());
+        LOG.debug("web server {} serves {}", web.name(), web.bindings());
         return TlsServerProtocol.https(
                 web.identity(),
                 web.tlsVersions(),

@@ -21,7 +21,7 @@ final class DataFolder {
     static void requireData(Path data) {
         if (!Files.isDirectory(data)) {
             throw new NodeException("there is no data folder " + data.toAbsolutePath()
-                    + ": run this command in the folder in which the controller was started");
+                    + ": run this command from the controller's working directory");
         }
     }
 }

@@ -100,7 +100,7 @@ final class HostsFile implements AutoCloseable {
                 }
             } catch (IOException | RuntimeException e) {
                 LOG.warn(
-                        "{} cannot be read, so hosts are known when routers announce them: {}",
+                        "{} cannot be read, so hosted terminators are unknown until routers announce them: {}",
                         file,
                         Explanation.of(e));
             }
@@ -132,7 +132,7 @@ final class HostsFile implements AutoCloseable {
                 }
             });
             written = now;
-            waiting.over(file + " is written again");
+            waiting.over(file + " is writable again");
         } catch (IOException | RuntimeException e) {
             waiting.because(e);
         }

@@ -91,7 +91,7 @@ final class MemberStart implements MemberCalls {
     }
 
     private CompletionStage<ControllerNode> goOn() {
-        state = "it waits for a majority of the controllers of its network";
+        state = "it is waiting for quorum, a majority of the cluster's controllers";
         CompletableFuture<Void> waited = new CompletableFuture<>();
         var unused = system.whenComplete((controller, failure) -> waited.complete(null));
         begin(ControllerSystem.Beginning.CONTINUED)
@@ -121,13 +121,11 @@ final class MemberStart implements MemberCalls {
 
     private CompletionStage<ControllerNode> awaitNetwork() {
         state = others.exist()
-                ? "it waits until one of the controllers in cluster.pekko.others adds it"
-                : "it waits to be added; run '" + ProgramName.typed()
-                        + " agent cluster add "
-                        + file.settings().control().advertise()
-                        + "' at a controller of the network, or '" + ProgramName.typed()
-                        + " agent cluster init USER PASSWORD NAME' here for a new network";
-        LOG.info("controller {} has no log yet, so {}", self.id(), state);
+                ? "it is waiting to be added by one of the controllers in cluster.pekko.others"
+                : "it is waiting to be added; run '" + ProgramName.typed() + " agent cluster add "
+                        + file.settings().control().advertise() + "' on a cluster member, or '" + ProgramName.typed()
+                        + " agent cluster init USER PASSWORD NAME' here to initialize a new cluster";
+        LOG.info("controller {} has no Raft log yet, so {}", self.id(), state);
         joinOthers();
         return run(
                 CompletableFuture.completedFuture(null),
@@ -206,15 +204,16 @@ final class MemberStart implements MemberCalls {
     public CompletionStage<JsonNode> answer(MemberCall call) {
         if (call instanceof MemberCall.Meet) {
             if (!hasBegun()) {
-                LOG.info("another controller adds this one");
-                state = "another controller adds it";
+                LOG.info("another controller is adding this one");
+                state = "another controller is adding it";
             }
             return begin(ControllerSystem.Beginning.JOINING).thenApply(open -> self.json());
         }
         if (call instanceof MemberCall.AskNetwork) {
             return mayHaveNetwork()
                     ? CompletableFuture.failedFuture(
-                            new NodeException("controller '" + self.id() + "' has a network already, or begins one"))
+                            new NodeException("controller '" + self.id()
+                                    + "' has a network already, or is initializing one"))
                     : CompletableFuture.completedFuture(MissingNode.getInstance());
         }
         if (call instanceof MemberCall.Initialize first) {
@@ -225,7 +224,7 @@ final class MemberStart implements MemberCalls {
         if (call instanceof MemberCall.Add add && mayJoin()) {
             return join(add).thenApply(done -> MissingNode.getInstance());
         }
-        return CompletableFuture.failedFuture(new NodeException("this controller does not serve yet: " + state));
+        return CompletableFuture.failedFuture(new NodeException("this controller is not ready yet: " + state));
     }
 
     /** Answers other controllers. Two without a network would ask each other without end. */
@@ -234,9 +233,9 @@ final class MemberStart implements MemberCalls {
             return answer(call);
         }
         String reason = hasBegun()
-                ? "does not serve yet: " + state
-                : "has no network yet: begin one with '" + ProgramName.typed()
-                        + " agent cluster init USER PASSWORD NAME' at one of them";
+                ? "is not ready yet: " + state
+                : "is not initialized yet: run '" + ProgramName.typed()
+                        + " agent cluster init USER PASSWORD NAME' on one of the controllers";
         return CompletableFuture.failedFuture(new NodeException("controller '" + self.id() + "' " + reason));
     }
 
@@ -252,7 +251,7 @@ final class MemberStart implements MemberCalls {
         synchronized (this) {
             if (mayHaveNetwork()) {
                 return CompletableFuture.failedFuture(
-                        new NodeException("this controller cannot begin a new network now: " + state));
+                        new NodeException("this controller cannot initialize a new cluster now: " + state));
             }
             asking = true;
         }
@@ -269,10 +268,10 @@ final class MemberStart implements MemberCalls {
         synchronized (this) {
             if (begun != null) {
                 return CompletableFuture.failedFuture(
-                        new NodeException("this controller cannot begin a new network now: " + state));
+                        new NodeException("this controller cannot initialize a new cluster now: " + state));
             }
             administrator = Optional.of(new FirstAdministrator(password, name));
-            state = "it begins a new network";
+            state = "it is initializing a new cluster";
             begin(ControllerSystem.Beginning.FIRST);
         }
         return node.thenApply(running -> null);

@@ -76,8 +76,8 @@ final class OtherControllers {
                         .toArray(CompletableFuture<?>[]::new))
                 .handle((confirmed, failure) -> {
                     if (failure != null) {
-                        throw new NodeException("a network begins when each controller in cluster.pekko.others has"
-                                + " confirmed that it has none: " + Explanation.of(Cause.of(failure)));
+                        throw new NodeException("a cluster is initialized only after every controller in cluster.pekko.others"
+                                + " has confirmed that it has none: " + Explanation.of(Cause.of(failure)));
                     }
                     return null;
                 });
@@ -105,7 +105,7 @@ final class OtherControllers {
             }
             String reason = Explanation.of(Cause.of(failure));
             if (!reason.equals(refusals.put(asked, reason))) {
-                LOG.info("the controller at {} does not add this one yet: {}", asked.hostAndPort(), reason);
+                LOG.info("the controller at {} has not added this one yet: {}", asked.hostAndPort(), reason);
             }
             CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(() -> join(over, asking, next + 1));

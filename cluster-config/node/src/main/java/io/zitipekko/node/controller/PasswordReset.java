@@ -48,7 +48,7 @@ public final class PasswordReset {
             // The start would begin a new network.
             return CompletableFuture.failedFuture(
                     new NodeException("there is no network in the data folder '" + file.dataDir()
-                            + "', so there is no password: check whether this is the right controller's file"));
+                            + "', so there is no password to reset: check that this is the right config file"));
         }
         return ControllerSystem.whileStopped(file, clock, context -> reset(context, user, password, withoutApp));
     }
@@ -68,7 +68,7 @@ public final class PasswordReset {
         boolean moves = identity.get().admin() && !PasswordPolicy.suffices(policy);
         if (!moves && !policy.updbAllowed()) {
             return CompletableFuture.failedFuture(new NodeException("authentication policy '" + policy.name()
-                    + "' allows no log-ins by password, so a new one would not help '" + user
+                    + "' does not allow password login, so a new password would not help '" + user
                     + "': log in with a certificate"));
         }
         Optional<String> broken = PasswordRules.broken(view, identity.get().id(), password);
@@ -124,12 +124,13 @@ public final class PasswordReset {
     private static String done(Identity identity, String user, AuthPolicy before, AuthPolicy now) {
         String done = "identity '" + identity.name() + "' can log in as '" + user + "' with the new password";
         if (!now.id().equals(before.id())) {
-            return done + ". It has the authentication policy '" + now.name() + "', because '" + before.name()
-                    + "' admits nobody by a password alone";
+            return done + ". It now has the authentication policy '" + now.name() + "', because '" + before.name()
+                    + "' does not allow login with a password alone";
         }
         return now.secondary().requiredSigner() == null
                 ? done
-                : done + " and a token of the provider that authentication policy '" + now.name() + "' requires";
+                : done + " and a token from the identity provider that authentication policy '" + now.name()
+                        + "' requires";
     }
 
     private static Optional<IdentityId> withoutPassword(ModelView view) {
@@ -160,7 +161,7 @@ public final class PasswordReset {
                 .sorted()
                 .toList();
         return administrators.isEmpty()
-                ? "no administrator has a password here: make the first one with 'controller edge init'"
+                ? "no administrator has a password: create the first one with 'controller edge init'"
                 : "there is no user '" + user + "' (administrators: " + String.join(", ", administrators) + ")";
     }
 }

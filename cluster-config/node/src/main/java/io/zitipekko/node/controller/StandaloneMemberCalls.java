@@ -37,8 +37,8 @@ final class StandaloneMemberCalls implements MemberCalls {
                     JsonNodeFactory.instance.arrayNode().add(self()));
         }
         return CompletableFuture.failedFuture(new NodeException(
-                "this controller is alone: to add others, give it the section 'cluster.pekko' in its file, and restart"
-                        + " it"));
+                "this controller is standalone: to form an HA cluster, add a 'cluster.pekko' section to"
+                        + " its config file, and restart it"));
     }
 
     private JsonNode self() {

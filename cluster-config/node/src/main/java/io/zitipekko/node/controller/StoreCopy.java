@@ -41,7 +41,7 @@ public final class StoreCopy {
                     + ", so there is nothing to copy: keep your earlier backups");
         }
         if (Files.exists(target)) {
-            throw new NodeException(target + " exists: choose another folder");
+            throw new NodeException(target + " already exists: choose another folder");
         }
         if (target.toAbsolutePath().normalize().startsWith(data.toAbsolutePath().normalize())) {
             throw new NodeException(target + " is inside the data folder " + data + ": choose another folder");
@@ -64,8 +64,8 @@ public final class StoreCopy {
             throw new NodeException("the data folder cannot be copied to " + target + ": " + Explanation.of(e), e);
         }
         throw new NodeException(
-                "the controller writes faster than its folder can be copied: copy to a faster disk, or when"
-                        + " there are fewer changes. If the controller is stopped, its log is damaged");
+                "the controller writes faster than its folder can be copied: copy to a faster disk, or"
+                        + " at a quieter time. If the controller is stopped, its Raft log is corrupt");
     }
 
     private static boolean isWhole(Path data, Path target) throws IOException {

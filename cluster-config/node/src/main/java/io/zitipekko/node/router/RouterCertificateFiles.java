@@ -43,7 +43,7 @@ final class RouterCertificateFiles implements CertificateFiles {
         try {
             files.resume();
         } catch (IOException | InvalidIdentityException e) {
-            LOG.warn("the renewed certificates are unusable, so the present ones stay in use: {}", Explanation.of(e));
+            LOG.warn("the renewed certificates are unusable, so the current ones stay in use: {}", Explanation.of(e));
         }
         return files;
     }
@@ -133,8 +133,8 @@ final class RouterCertificateFiles implements CertificateFiles {
     private static Path required(String field, @Nullable String value) {
         return file(value)
                 .orElseThrow(() -> new NodeException("identity." + field
-                        + " of the node file contains the certificate itself (expected: the name of a"
-                        + " file, which the renewal can replace)"));
+                        + " in the config file is inline PEM (expected: a file path, so that renewal can replace"
+                        + " the file)"));
     }
 
     private interface Work {

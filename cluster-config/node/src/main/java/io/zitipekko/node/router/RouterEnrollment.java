@@ -66,8 +66,8 @@ public final class RouterEnrollment {
             claims = jwt.getJWTClaimsSet();
         } catch (ParseException e) {
             throw new NodeException(
-                    "this is not an enrollment token (three parts with dots between): is it the whole text of the file"
-                            + " that the controller gave?",
+                    "this is not an enrollment token (a JWT with three dot-separated parts): is it the"
+                            + " complete content of the token file?",
                     e);
         }
         String method = String.valueOf(claims.getClaim("em"));
@@ -78,12 +78,12 @@ public final class RouterEnrollment {
         }
         String issuer = claims.getIssuer() == null ? "" : claims.getIssuer().replaceFirst("/+$", "");
         if (!issuer.startsWith("https://") || claims.getSubject() == null || claims.getJWTID() == null) {
-            throw new NodeException("this token lacks its issuer, subject or id: ask for a new one");
+            throw new NodeException("this token lacks its issuer, subject or id: request a new one");
         }
         PinnedHttp http = controller(jwt, RootPins.ofClaim(claims.getClaim(RootPins.CLAIM)), issuer, file);
         HttpAnswer authorities = http.send("GET", "/edge/client/v1/.well-known/est/cacerts", "", "");
         if (authorities.status() != 200) {
-            throw new NodeException(issuer + " does not tell its authorities (status " + authorities.status() + ")");
+            throw new NodeException(issuer + " did not send its CA bundle (status " + authorities.status() + ")");
         }
         Path certFile = path(file.identity().cert(), "identity.cert");
         Path serverCertFile = path(file.identity().serverCert(), "identity.server_cert");
@@ -148,8 +148,8 @@ public final class RouterEnrollment {
                     .createJWSVerifier(jwt.getHeader(), http.leaf().getPublicKey());
             if (!jwt.verify(verifier)) {
                 throw new NodeException(
-                        "the token was not signed by the controller that answers at its address: it is forged, or the "
-                                + "controller's certificate was changed since; ask for a new one");
+                        "the token was not signed by the controller at its address: it is forged, or the"
+                                + " controller's certificate has changed since; request a new one");
             }
         } catch (JOSEException e) {
             throw new NodeException("the token's signature cannot be checked: " + e.getMessage(), e);
@@ -219,17 +219,17 @@ public final class RouterEnrollment {
             JsonNode json = JSON.readTree(answer.body());
             if (answer.status() != 200) {
                 JsonNode error = json.path("error");
-                throw new NodeException("the controller refuses the enrollment: "
+                throw new NodeException("the controller refused the enrollment: "
                         + error.path("code").asText("status " + answer.status()) + ": "
                         + error.path("message").asText()
                         + (error.path("code").asText().equals("INVALID_ENROLLMENT_TOKEN")
-                                ? " (the token was used or revoked: ask for a new one)"
+                                ? " (the token was already used or revoked: request a new one)"
                                 : ""));
             }
             return json.path("data");
         } catch (JsonProcessingException e) {
             throw new NodeException(
-                    "the controller's answer to the enrollment is not JSON (status " + answer.status() + ")", e);
+                    "the controller's enrollment response is not JSON (status " + answer.status() + ")", e);
         }
     }
 
@@ -245,7 +245,7 @@ public final class RouterEnrollment {
     private static String required(JsonNode data, String field) {
         String text = data.path(field).asText("");
         if (text.isBlank()) {
-            throw new NodeException("the controller's answer to the enrollment lacks '" + field + "'");
+            throw new NodeException("the controller's enrollment response lacks '" + field + "'");
         }
         return text;
     }

@@ -48,7 +48,7 @@ public final class RouterNode {
                 remembered.isEmpty() ? settings.controllers().endpoints() : remembered;
         if (controllers.isEmpty()) {
             return CompletableFuture.failedFuture(new NodeException("ctrl.endpoint is missing, and "
-                    + settings.controllers().endpointsFile() + " names no controller either"));
+                    + settings.controllers().endpointsFile() + " lists no controller either"));
         }
         CertificateFiles certificates = settings.identity() instanceof ReloadingIdentity files
                 ? RouterCertificateFiles.open(files)
@@ -97,7 +97,7 @@ public final class RouterNode {
         ProcessSocket.open(
                         new ProcessInfo("router", settings.id().value(), ProductVersion.COMPATIBLE_WITH),
                         call -> CompletableFuture.failedFuture(new NodeException(
-                                "this process is a router, and knows nothing of the controllers' cluster")))
+                                "this process is a router: cluster commands need a controller")))
                 .ifPresent(socket -> system.getWhenTerminated().whenComplete((done, failure) -> socket.close()));
     }
 

@@ -70,13 +70,13 @@ final class RouterWeb {
                         .connected()
                         .size())
                 .gauge("ziti.router.links", "Open links", () -> running.links().size())
-                .gauge("ziti.router.ready", "1 if this router can serve", () -> checks.pass() ? 1 : 0)
-                .gauge("ziti.router.terminators", "Hosts with an SDK", () -> running.edge()
+                .gauge("ziti.router.ready", "1 if this router is ready", () -> checks.pass() ? 1 : 0)
+                .gauge("ziti.router.terminators", "Terminators hosted by SDKs", () -> running.edge()
                         .map(edge -> edge.terminatorCount())
                         .orElse(0))
                 .gauge(
                         "ziti.router.data.model.index",
-                        "Newest change of the model at this router",
+                        "Latest data model index applied at this router",
                         () -> running.model().position().index());
     }
 

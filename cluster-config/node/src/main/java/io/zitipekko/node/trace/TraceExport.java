@@ -47,7 +47,7 @@ final class TraceExport implements AutoCloseable {
                     .build()
                     .getOpenTelemetrySdk()));
         } catch (ConfigurationException e) {
-            LOG.warn("traces are off: {}", withoutSecrets(e));
+            LOG.warn("tracing is disabled: {}", withoutSecrets(e));
             return Optional.empty();
         }
     }

@@ -47,7 +47,7 @@ final class TraceSettings {
         String exporters = all.getOrDefault(EXPORTER, "otlp").toLowerCase(Locale.ROOT);
         if (Arrays.stream(exporters.split(",")).map(String::strip).noneMatch("otlp"::equals)) {
             if (!exporters.equals("none")) {
-                LOG.warn("traces are off: OTEL_TRACES_EXPORTER is '{}' (expected: otlp or none)", exporters);
+                LOG.warn("tracing is disabled: OTEL_TRACES_EXPORTER is '{}' (expected: otlp or none)", exporters);
             }
             return Optional.empty();
         }
@@ -76,7 +76,7 @@ final class TraceSettings {
             if (headers != null
                     && !URLDecoder.decode(headers, StandardCharsets.UTF_8).matches("[\\t -~]*")) {
                 LOG.warn(
-                        "traces are off: {} has a character that is not printable ASCII", variable(prefix + "headers"));
+                        "tracing is disabled: {} has a character that is not printable ASCII", variable(prefix + "headers"));
                 return Optional.empty();
             }
         }

@@ -63,7 +63,7 @@ class ProcessSocketTest {
             return CompletableFuture.failedFuture(new NodeException("controller 'x' is not a member"));
         }
         if (call instanceof MemberCall.TransferLeadership) {
-            throw new NodeException("this controller is alone");
+            throw new NodeException("this controller is standalone");
         }
         JsonNodeFactory json = JsonNodeFactory.instance;
         return CompletableFuture.completedFuture(json.arrayNode()
@@ -127,7 +127,7 @@ class ProcessSocketTest {
         assertThat(info.get("type").asText()).isEqualTo("controller");
         assertThat(text(ProcessSocket.STATS)).contains("threads: ");
         assertThat(text(ProcessSocket.STACK)).contains("ziti-agent-request");
-        assertThat(text(0x10)).contains("does not know request 16");
+        assertThat(text(0x10)).contains("does not support request 16");
         assertThat(Files.getPosixFilePermissions(FILE)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
@@ -165,7 +165,7 @@ class ProcessSocketTest {
 
         assertThat(Results.isSuccess(refusal)).isFalse();
         assertThat(refusal.bodyText()).isEqualTo("controller 'x' is not a member");
-        assertThat(ask(Message.of(ClusterRequests.TRANSFER, id, "")).bodyText()).isEqualTo("this controller is alone");
+        assertThat(ask(Message.of(ClusterRequests.TRANSFER, id, "")).bodyText()).isEqualTo("this controller is standalone");
         assertThat(ask(Message.of(ClusterRequests.ADD, Headers.EMPTY, "")).bodyText())
                 .contains("no address");
         assertThat(ask(Message.of(10087, Headers.EMPTY, "")).bodyText()).contains("request 10087");

@@ -106,7 +106,7 @@ final class MemberEndpointTest {
         assertThatThrownBy(() -> call(third, new MemberCall.Add("tls:x:1", true)))
                 .hasMessageContaining("refused: Add[address=tls:x:1, voter=true]");
         assertThatThrownBy(() -> call(third, new MemberCall.Remove("ctrl1")))
-                .hasMessageContaining("for commands on the controller's own machine");
+                .hasMessageContaining("only allowed from the controller's own machine");
     }
 
     @Test

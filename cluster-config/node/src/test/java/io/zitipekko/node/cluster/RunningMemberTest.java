@@ -9,9 +9,9 @@ class RunningMemberTest {
     void advisesAgainstAnEvenNumberOfVotes() {
         assertThat(RunningMember.advice(1)).isEmpty();
         assertThat(RunningMember.advice(2))
-                .hasValueSatisfying(text -> assertThat(text).contains("each change needs both"));
+                .hasValueSatisfying(text -> assertThat(text).contains("quorum needs both"));
         assertThat(RunningMember.advice(3)).isEmpty();
         assertThat(RunningMember.advice(4))
-                .hasValueSatisfying(text -> assertThat(text).contains("no safer than 3"));
+                .hasValueSatisfying(text -> assertThat(text).contains("no more failures than 3"));
     }
 }

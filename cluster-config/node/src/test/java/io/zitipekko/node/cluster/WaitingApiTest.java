@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 class WaitingApiTest {
     @Test
     void saysThatAnotherControllerMayGetTheChange() {
-        HttpResponse refusal = WaitingApi.refusal("it waits for a majority");
+        HttpResponse refusal = WaitingApi.refusal("it is waiting for quorum, a majority");
 
         assertThat(refusal.status().intValue()).isEqualTo(503);
         assertThat(((HttpEntity.Strict) refusal.entity()).getData().utf8String())
-                .contains("it waits for a majority", ModelException.UNTOUCHED);
+                .contains("it is waiting for quorum, a majority", ModelException.UNTOUCHED);
     }
 }

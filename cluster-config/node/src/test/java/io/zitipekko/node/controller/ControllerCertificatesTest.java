@@ -102,7 +102,7 @@ class ControllerCertificatesTest {
         assertThat(log)
                 .singleElement()
                 .asString()
-                .startsWith("the certificate 'ctrl1' of this controller is not valid before ")
+                .startsWith("controller certificate 'ctrl1' is not valid before ")
                 .contains("clock");
     }
 
@@ -114,7 +114,7 @@ class ControllerCertificatesTest {
         after(350).look();
 
         assertThat(serving()).isEqualTo(old);
-        assertThat(log).singleElement().asString().startsWith("the certificate 'ctrl1' of this controller ends at ");
+        assertThat(log).singleElement().asString().startsWith("controller certificate 'ctrl1' expires at ");
     }
 
     private Path authorityKey() {
@@ -137,7 +137,7 @@ class ControllerCertificatesTest {
                 .contains(
                         "this controller cannot renew its certificate "
                                 + file.certificates().get(0) + ": ",
-                        "the certificate 'ctrl1' of this controller ends at ",
+                        "controller certificate 'ctrl1' expires at ",
                         "; renew it with '",
                         "pki renew " + file.certificates().get(0));
         assertThat(late.remaining()).isBetween(Duration.ofDays(14), Duration.ofDays(15));
@@ -155,7 +155,7 @@ class ControllerCertificatesTest {
         assertThat(log)
                 .singleElement()
                 .asString()
-                .startsWith("the third party's authority 'partner' ends at ")
+                .startsWith("third-party CA 'partner' expires at ")
                 .doesNotContain("disabled");
     }
 
@@ -183,7 +183,7 @@ class ControllerCertificatesTest {
 
         after(3600).look();
 
-        assertThat(log).singleElement().asString().startsWith("the authority '").contains("signingCert");
+        assertThat(log).singleElement().asString().startsWith("signing CA '").contains("signingCert");
     }
 
     @Test
@@ -193,6 +193,6 @@ class ControllerCertificatesTest {
         assertThat(log)
                 .singleElement()
                 .asString()
-                .contains("'ctrl1' of this controller ended at ", "; the authority '", "signingCert");
+                .contains("controller certificate 'ctrl1' expired at ", "; signing CA '", "signingCert");
     }
 }

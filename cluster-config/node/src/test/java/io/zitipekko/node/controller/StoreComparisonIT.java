@@ -52,7 +52,7 @@ class StoreComparisonIT {
             assertThat(StoreComparison.between(today, today)).isEmpty();
         }
         assertThatThrownBy(() -> StoreComparison.between(backup, folder))
-                .hasMessageContaining("is no data folder of a controller");
+                .hasMessageContaining("is not a controller's data folder");
     }
 
     private static String create(ManagementClient keeper, String name) {

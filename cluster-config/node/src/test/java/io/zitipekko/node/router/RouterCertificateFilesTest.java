@@ -127,7 +127,7 @@ class RouterCertificateFilesTest {
 
             assertThatThrownBy(() -> done(writable))
                     .hasMessageContaining("identity.cert")
-                    .hasMessageContaining("expected: the name of a file");
+                    .hasMessageContaining("expected: a file path");
         }
     }
 

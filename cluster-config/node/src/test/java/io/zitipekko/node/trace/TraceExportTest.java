@@ -192,7 +192,7 @@ final class TraceExportTest {
         assertThat(lines.list)
                 .singleElement()
                 .asString()
-                .contains("traces are off")
+                .contains("tracing is disabled")
                 .doesNotContain("secret");
     }
 

@@ -80,7 +80,7 @@ final class LoginPagesIT {
         begin();
         logIn("admin", "wrong");
 
-        browser.awaitText("That did not work");
+        browser.awaitText("Login failed");
         assertThat(browser.value(NAME)).isEqualTo("admin");
 
         logIn("admin", "pages-admin");
@@ -95,10 +95,10 @@ final class LoginPagesIT {
         addUserWithApp("carol", "carol-secret");
         begin();
         logIn("carol", "carol-secret");
-        browser.awaitText("you have none yet");
+        browser.awaitText("you have not set one up yet");
         browser.click("button");
         Matcher secret =
-                Pattern.compile("enter this key there:\\s+([A-Z2-7 ]+)").matcher(browser.awaitText("Set up your app"));
+                Pattern.compile("enter this key manually:\\s+([A-Z2-7 ]+)").matcher(browser.awaitText("Set up your app"));
         assertThat(secret.find()).isTrue();
         String key = secret.group(1).replace(" ", "");
         browser.fill(CODE, "000000");
@@ -110,7 +110,7 @@ final class LoginPagesIT {
 
         begin();
         logIn("carol", "carol-secret");
-        browser.awaitText("Enter the code that your authenticator app shows");
+        browser.awaitText("Enter the code from your authenticator app");
         // The first code is used up. The controller also accepts the next one.
         browser.fill(CODE, code(key, 1));
         browser.click("button");
@@ -121,7 +121,7 @@ final class LoginPagesIT {
     void aLoginThatCannotContinueIsExplained() {
         browser.open(network.home().apiUrl() + "/oidc/login/username?authRequestID=forgotten");
 
-        assertThat(browser.awaitText("This log-in has ended")).contains("Go back to your application");
+        assertThat(browser.awaitText("This login has expired")).contains("Go back to your application");
     }
 
     private void addUserWithApp(String name, String password) {
