@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "ziti-pekko bench",
-        description = "Measure a network, each part in a process of its own.",
+        description = "Benchmark a network, with each component in its own process.",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         subcommands = {AgentCommand.class, JmhCommand.class})
@@ -43,30 +43,30 @@ public final class BenchCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "BENCH",
-            description = "Which: " + io.zitipekko.command.BenchCommand.BENCHES + "."
-                    + " 'jmh [PATTERN]' runs the microbenchmarks.")
+            description = "Benches to run: " + io.zitipekko.command.BenchCommand.BENCHES
+                    + ". 'jmh [PATTERN]' runs the microbenchmarks.")
     List<String> names = List.of();
 
     @Option(
             names = "--quick",
-            description = "Take seconds instead of minutes, only to check that all figures can be measured.")
+            description = "Run for seconds instead of minutes, only to check that every figure can be measured.")
     boolean quick;
 
-    @Option(names = "--rounds", description = "Counted rounds of each figure (default: 5).")
+    @Option(names = "--rounds", description = "Measured rounds per figure (default: 5).")
     @Nullable
     Integer rounds;
 
-    @Option(names = "--seconds", description = "Length of a round that counts operations (default: 2).")
+    @Option(names = "--seconds", description = "Duration of a round that counts operations (default: 2).")
     @Nullable
     Double seconds;
 
-    @Option(names = "--bytes", description = "Bytes that a throughput round moves, all circuits together.")
+    @Option(names = "--bytes", description = "Bytes per throughput round, across all circuits.")
     @Nullable
     Long bytes;
 
     @Option(
             names = "--warmup",
-            description = "Warm up until nothing has become faster for so many seconds (default: 10).")
+            description = "Warm up until nothing has improved for this many seconds (default: 10).")
     @Nullable
     Double warmup;
 
@@ -78,23 +78,23 @@ public final class BenchCommand implements Callable<Integer> {
     @Nullable
     Integer identities;
 
-    @Option(names = "--writes", description = "Entities that a round creates (default: 1000).")
+    @Option(names = "--writes", description = "Entities created per round (default: 1000).")
     @Nullable
     Integer writes;
 
-    @Option(names = "--circuits", description = "Circuits that are held open (default: 1000).")
+    @Option(names = "--circuits", description = "Circuits to hold open (default: 1000).")
     @Nullable
     Integer circuits;
 
-    @Option(names = "--victims", description = "How often each kind of revocation is measured (default: 40).")
+    @Option(names = "--victims", description = "Samples per kind of revocation (default: 40).")
     @Nullable
     Integer victims;
 
-    @Option(names = "--faults", description = "How many faults controllers have in 'faults' (default: 30).")
+    @Option(names = "--faults", description = "Number of controller faults to inject in 'faults' (default: 30).")
     @Nullable
     Integer faults;
 
-    @Option(names = "--seed", description = "Decides the order of the faults (default: 1).")
+    @Option(names = "--seed", description = "Random seed for the order of the faults (default: 1).")
     long seed = 1;
 
     @Option(
@@ -109,14 +109,14 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Only these parts of 'cluster': " + ClusterBench.PARTS + " (default: all).")
     List<String> parts = List.of();
 
-    @Option(names = "--json", description = "One JSON object a line per figure, in place of the table.")
+    @Option(names = "--json", description = "Print one JSON line per figure instead of the table.")
     boolean json;
 
     @Option(names = "--save", description = "Also write the JSON lines to this file.")
     @Nullable
     Path save;
 
-    @Option(names = "--compare", description = "Show the change against an earlier run's JSON lines.")
+    @Option(names = "--compare", description = "Compare with the JSON lines of an earlier run.")
     @Nullable
     Path compare;
 
@@ -128,15 +128,15 @@ public final class BenchCommand implements Callable<Integer> {
                     + " client, host, and those of the floors. May be repeated.")
     Map<String, String> javaOptions = new LinkedHashMap<>();
 
-    @Option(names = "--home", description = "Folder for node files and logs; kept. Default: a temporary one.")
+    @Option(names = "--home", description = "Folder in which to keep config files and logs (default: a temporary one).")
     @Nullable
     Path home;
 
-    @Option(names = "--charts", description = "Folder for the curves of 'scale' (default: docs/internals/charts).")
+    @Option(names = "--charts", description = "Folder for the charts of 'scale' (default: docs/internals/charts).")
     @Nullable
     Path charts;
 
-    @Option(names = "--port-base", description = "First of the network's ports (default: any that are free).")
+    @Option(names = "--port-base", description = "First port of the network (default: any free ports).")
     int portBase;
 
     @Override

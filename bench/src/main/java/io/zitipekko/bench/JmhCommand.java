@@ -7,9 +7,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code bench jmh [OPTION …] [PATTERN …]}: runs the microbenchmarks with JMH's own options. */
-@Command(name = "jmh", description = "The microbenchmarks; what follows goes to JMH.")
+@Command(name = "jmh", description = "Run the microbenchmarks; remaining arguments are passed to JMH.")
 final class JmhCommand implements Callable<Integer> {
-    @Parameters(arity = "0..*", paramLabel = "ARGUMENT", description = "JMH's own, e.g. a pattern, -f 1, -prof gc.")
+    @Parameters(arity = "0..*", paramLabel = "ARGUMENT", description = "JMH arguments, e.g. a pattern, -f 1, -prof gc.")
     List<String> arguments = List.of();
 
     @Override

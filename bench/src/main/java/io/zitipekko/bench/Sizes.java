@@ -38,9 +38,8 @@ public record Sizes(
     public Sizes {
         if (services < 1_000 || identities < 200 || writes < 1 || circuits < 1 || victims < 1 || faults < 1) {
             throw new IllegalArgumentException("sizes: " + services + " services, " + identities + " identities, "
-                    + writes + " writes, " + circuits + " circuits, " + victims
-                    + " victims, " + faults
-                    + " faults (expected: 1000 services, 200 identities, 1 of the others at least)");
+                    + writes + " writes, " + circuits + " circuits, " + victims + " victims, " + faults
+                    + " faults (expected: at least 1000 services, 200 identities and 1 of the others)");
         }
         if (rounds < 1 || bytes < 1 || round.isNegative() || round.isZero() || warmup.isNegative()) {
             throw new IllegalArgumentException("sizes: " + rounds + " rounds of " + round + " or " + bytes

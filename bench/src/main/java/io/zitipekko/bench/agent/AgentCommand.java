@@ -18,11 +18,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code bench agent ROLE}: a process of the bench. It receives commands on its standard input and ends with it. */
-@Command(name = "agent", hidden = true, description = "A process of the bench; started by it.")
+@Command(name = "agent", hidden = true, description = "A worker process, started by the bench.")
 public final class AgentCommand implements Callable<Integer> {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    @Parameters(paramLabel = "ROLE", description = "Its name, for process lists.")
+    @Parameters(paramLabel = "ROLE", description = "Its name, for process listings.")
     String role = "";
 
     @Override
@@ -53,7 +53,7 @@ public final class AgentCommand implements Callable<Integer> {
         String name = command.path("do").asText();
         AgentTask task = tasks.get(name);
         if (task == null) {
-            return answer.put("error", "'" + name + "' is no task (expected: one of " + tasks.keySet() + ")");
+            return answer.put("error", "unknown task '" + name + "' (expected: one of " + tasks.keySet() + ")");
         }
         try {
             task.run(command, answer);

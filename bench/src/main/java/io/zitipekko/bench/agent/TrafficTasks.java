@@ -116,7 +116,7 @@ final class TrafficTasks {
         long over = flowing.stream().filter(Inflow::isOver).count();
         Application.awaitAll(flowing.size(), i -> flowing.get(i).stop());
         if (over > 0) {
-            throw new IllegalStateException(over + " of " + flowing.size() + " circuits ended before their time");
+            throw new IllegalStateException(over + " of " + flowing.size() + " circuits closed prematurely");
         }
     }
 

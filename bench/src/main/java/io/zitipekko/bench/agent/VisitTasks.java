@@ -64,7 +64,7 @@ final class VisitTasks {
             running.get(LONGEST_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new IllegalStateException(
-                    step + " has not ended after " + LONGEST_SECONDS + " s (" + done + " log-ins and dials did)", e);
+                    step + " has not finished after " + LONGEST_SECONDS + " s (" + done + " logins and dials did)", e);
         }
         answer.put("done", done)
                 .put("repeated", repeated)
@@ -76,9 +76,9 @@ final class VisitTasks {
         if (stopped) {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
-        return twice("a log-in", () -> login(identity))
+        return twice("a login", () -> login(identity))
                 .thenCompose(ziti -> twice("a dial", () -> dial(ziti, service)).handle((dialed, failure) -> {
-                    step = "a log-out";
+                    step = "a logout";
                     return ziti.close();
                 }))
                 .thenCompose(closed -> closed)

@@ -57,8 +57,9 @@ public final class Circuit {
         if (!receipt.equals(Receive.receipt(task.bytes(), Pattern.checksum(task.bytes())))) {
             var read = receipt.asByteBuffer();
             throw new IllegalStateException(
-                    read.getLong() + " bytes with checksum " + Long.toHexString(read.getLong()) + " came (expected: "
-                            + task.bytes() + " with " + Long.toHexString(Pattern.checksum(task.bytes())) + ")");
+                    "received " + read.getLong() + " bytes with checksum " + Long.toHexString(read.getLong())
+                            + " (expected: " + task.bytes() + " with "
+                            + Long.toHexString(Pattern.checksum(task.bytes())) + ")");
         }
         return now;
     }

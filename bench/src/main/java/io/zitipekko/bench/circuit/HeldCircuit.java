@@ -73,7 +73,7 @@ public final class HeldCircuit {
         // An orderly close and a broken connection both count as the end.
         CompletableFuture<End> ended = run.second()
                 .handle((done, failure) ->
-                        new End(System.nanoTime(), failure == null ? "closed in order" : failure.toString()))
+                        new End(System.nanoTime(), failure == null ? "closed cleanly" : failure.toString()))
                 .toCompletableFuture();
         return new HeldCircuit(
                 task.kind() == CircuitTask.Kind.STALL,

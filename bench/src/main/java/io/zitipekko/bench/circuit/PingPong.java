@@ -83,7 +83,7 @@ public final class PingPong
 
                     @Override
                     public void onUpstreamFinish() {
-                        failStage(new IllegalStateException("the connection ended after " + done + " round trips"));
+                        failStage(new IllegalStateException("the connection closed after " + done + " round trips"));
                     }
                 });
                 setHandler(out, new AbstractOutHandler() {
@@ -109,7 +109,7 @@ public final class PingPong
 
             @Override
             public void postStop() {
-                result.completeExceptionally(new IllegalStateException("cut after " + done + " round trips"));
+                result.completeExceptionally(new IllegalStateException("cut off after " + done + " round trips"));
             }
         };
         return Pair.create(logic, result);

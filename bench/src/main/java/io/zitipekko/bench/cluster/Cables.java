@@ -42,7 +42,7 @@ final class Cables implements AutoCloseable {
             }
         } catch (IOException e) {
             close();
-            throw new BenchException("no way between the controllers: " + e.getMessage(), e);
+            throw new BenchException("cannot connect the controllers: " + e.getMessage(), e);
         }
     }
 
@@ -94,7 +94,7 @@ final class Cables implements AutoCloseable {
             try {
                 door.close();
             } catch (IOException e) {
-                throw new BenchException("a port does not close: " + e.getMessage(), e);
+                throw new BenchException("cannot close a port: " + e.getMessage(), e);
             }
         }
     }

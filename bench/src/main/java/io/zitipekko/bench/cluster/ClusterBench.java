@@ -64,7 +64,7 @@ public final class ClusterBench implements Bench {
     private static final Duration FIRST_ADOPTION = Duration.ofSeconds(20);
     private static final Duration LAST_ADOPTION = Duration.ofSeconds(3);
     private static final long POLL_NANOS = 20_000_000;
-    private static final Pattern ADOPTION = Pattern.compile("(\\d+) circuits of controller \\S+ are adopted");
+    private static final Pattern ADOPTION = Pattern.compile("adopted (\\d+) circuits of controller \\S+");
 
     private final AtomicInteger made = new AtomicInteger();
 
@@ -197,13 +197,13 @@ public final class ClusterBench implements Bench {
                 JsonNode visited = network.client().call("visited", Agent.arguments());
                 setting.progress()
                         .say(
-                                "cluster: leader %d killed, changes after %.1f s; log-ins and dials: %s",
+                                "cluster: leader %d killed, writable after %.1f s; logins and dials: %s",
                                 i + 1, seconds, visited);
                 rounds.add("cluster.killed", "s", seconds);
                 rounds.add("cluster.refused", "of all", visited.path("refused").asInt());
                 network.start(leader);
                 writers.pause();
-                ClusterNetwork.await("all controllers are equal", PATIENCE, network::equal);
+                ClusterNetwork.await("all controllers are in sync", PATIENCE, network::equal);
                 writers.goOn();
             }
         }
@@ -241,10 +241,10 @@ public final class ClusterBench implements Bench {
                 LockSupport.parkNanos(POLL_NANOS);
             }
             network.start(i);
-            ClusterNetwork.await("all controllers are equal", PATIENCE, network::equal);
+            ClusterNetwork.await("all controllers are in sync", PATIENCE, network::equal);
             JsonNode held = network.client().call("held", Agent.arguments());
             if (held.path("lost").asInt() > 0) {
-                throw new BenchException("circuits ended with their controller: " + held);
+                throw new BenchException("circuits closed when their controller died: " + held);
             }
             setting.progress().say("cluster: %d circuits of controller %d were adopted", count, i + 1);
             if (count > circuits / 2) {
@@ -288,7 +288,7 @@ public final class ClusterBench implements Bench {
         }
         long started = System.nanoTime();
         network.start(follower);
-        ClusterNetwork.await("the controller has what it missed", PATIENCE, network::equal);
+        ClusterNetwork.await("the controller has caught up", PATIENCE, network::equal);
         return Figure.of("cluster.behind", "s", (System.nanoTime() - started) / 1e9);
     }
 }

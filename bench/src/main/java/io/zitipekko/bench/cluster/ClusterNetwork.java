@@ -240,7 +240,7 @@ final class ClusterNetwork implements AutoCloseable {
     }
 
     private AgentFolder agent(int i) {
-        await(NetworkHome.controllerName(i) + " answers", START, () -> running(i)
+        await(NetworkHome.controllerName(i) + " responds", START, () -> running(i)
                 .isPresent());
         return running(i).orElseThrow();
     }
@@ -307,7 +307,7 @@ final class ClusterNetwork implements AutoCloseable {
     /** The controller that leads by its own account. */
     int leader() {
         int[] found = {-1};
-        await("a controller leads", START, () -> {
+        await("a leader is elected", START, () -> {
             found[0] = IntStream.range(0, CONTROLLERS)
                     .filter(i -> controllers[i].alive()
                             && state(i).filter(State::leads).isPresent())
@@ -353,7 +353,7 @@ final class ClusterNetwork implements AutoCloseable {
             try {
                 other.close();
             } catch (Exception e) {
-                throw new BenchException("a process does not end: " + e.getMessage(), e);
+                throw new BenchException("a process did not exit: " + e.getMessage(), e);
             }
         }
         for (RunningProcess controller : controllers) {

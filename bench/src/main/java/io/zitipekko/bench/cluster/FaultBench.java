@@ -23,7 +23,7 @@ public final class FaultBench implements Bench {
 
     @Override
     public String description() {
-        return "controllers fail while changes are made, and nothing may be lost";
+        return "controllers fail during writes, and no write may be lost";
     }
 
     @Override
@@ -55,7 +55,8 @@ public final class FaultBench implements Bench {
                     try {
                         FaultRun.Outcome outcome = run.run(fault);
                         progress.say(
-                                "%s: changes after %.1f s, started after %.1f s, equal after %.1f s; %d changes so far",
+                                "%s: writable after %.1f s, started after %.1f s, in sync after %.1f s;"
+                                        + " %d changes so far",
                                 named, outcome.writable(), outcome.started(), outcome.equal(), writers.acknowledged());
                         if (outcome.writable() > 0) {
                             rounds.add("faults.writable", "s", outcome.writable());

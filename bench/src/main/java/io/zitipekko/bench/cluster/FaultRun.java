@@ -80,7 +80,7 @@ final class FaultRun {
         writers.pause();
         double started = 0;
         if (fault.ends()) {
-            ClusterNetwork.await("the controllers answer again", START, () -> victims.stream()
+            ClusterNetwork.await("the controllers respond again", START, () -> victims.stream()
                     .allMatch(i -> network.members(i).isPresent()));
             started = (System.nanoTime() - ended) / 1e9;
         }
@@ -116,7 +116,7 @@ final class FaultRun {
      */
     private void dropLog(List<Integer> controllers) {
         for (int i : controllers) {
-            ClusterNetwork.await("controller " + (i + 1) + " leads", PATIENCE, () -> {
+            ClusterNetwork.await("controller " + (i + 1) + " is the leader", PATIENCE, () -> {
                 network.lead(i);
                 return true;
             });
@@ -128,10 +128,10 @@ final class FaultRun {
     /** Returns the seconds until all controllers were equal. */
     private double check(long ended) throws IOException {
         try {
-            ClusterNetwork.await("all controllers are equal", START, network::equal);
+            ClusterNetwork.await("all controllers are in sync", START, network::equal);
             double seconds = (System.nanoTime() - ended) / 1e9;
-            ClusterNetwork.await("every change has its answer", PATIENCE, writers::idle);
-            ClusterNetwork.await("all controllers are still equal", EQUAL, network::equal);
+            ClusterNetwork.await("every change has a response", PATIENCE, writers::idle);
+            ClusterNetwork.await("all controllers are still in sync", EQUAL, network::equal);
             List<String> wrong;
             List<Long> before;
             do {
@@ -144,7 +144,7 @@ final class FaultRun {
                         + String.join("; ", wrong.subList(0, Math.min(wrong.size(), SOME))));
             }
             if (seconds > EQUAL.toSeconds()) {
-                progress.say("SLOW: all controllers were equal only after %.1f s", seconds);
+                progress.say("SLOW: the controllers took %.1f s to get in sync", seconds);
             }
             return seconds;
         } finally {

@@ -73,7 +73,7 @@ final class Writers implements AutoCloseable {
                 .mapToLong(i -> acknowledged(i) + count)
                 .toArray();
         ClusterNetwork.await(
-                "controllers " + Arrays.toString(controllers) + " (from 0) take changes",
+                "controllers " + Arrays.toString(controllers) + " (from 0) accept changes",
                 limit,
                 () -> IntStream.range(0, controllers.length).allMatch(i -> acknowledged(controllers[i]) >= enough[i]));
     }
@@ -125,7 +125,7 @@ final class Writers implements AutoCloseable {
             if (controller == 0) {
                 first = found;
             } else if (!found.equals(first)) {
-                wrong.add(at + "other entities than at controller 1");
+                wrong.add(at + "entities differ from those at controller 1");
             }
         }
         if (wrong.isEmpty()) {

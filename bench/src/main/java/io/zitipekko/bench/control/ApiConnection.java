@@ -104,7 +104,7 @@ public final class ApiConnection implements AutoCloseable {
         try {
             return JSON.readTree(body);
         } catch (IOException e) {
-            throw new BenchException("the answer is not JSON: " + e.getMessage(), e);
+            throw new BenchException("the response is not JSON: " + e.getMessage(), e);
         }
     }
 
@@ -165,13 +165,13 @@ public final class ApiConnection implements AutoCloseable {
                 } else if (lower.startsWith("location:")) {
                     location = header.substring(9).strip();
                 } else if (lower.startsWith("transfer-encoding:")) {
-                    throw new BenchException(method + " " + path + ": the answer comes in chunks");
+                    throw new BenchException(method + " " + path + ": the response is chunked");
                 }
             }
             byte[] answer = in.readNBytes(Math.max(0, length));
             lastUsed = System.nanoTime();
             if (answer.length < length) {
-                throw new EOFException("the answer is cut");
+                throw new EOFException("the response is truncated");
             }
             return new Answer(status, location, answer);
         } catch (IOException e) {

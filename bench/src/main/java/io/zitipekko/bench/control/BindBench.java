@@ -23,7 +23,7 @@ public final class BindBench implements Bench {
 
     @Override
     public String description() {
-        return "services that one host binds a second";
+        return "services bound per second by one host";
     }
 
     @Override

@@ -68,7 +68,7 @@ record ListQuery(String figure, String path, int expected) {
             }
             return millis;
         } catch (IOException e) {
-            throw new BenchException(path + ": the answer is not JSON", e);
+            throw new BenchException(path + ": the response is not JSON", e);
         }
     }
 }

@@ -30,7 +30,7 @@ public final class LoginBench implements Bench {
 
     @Override
     public String description() {
-        return "log-ins by certificate, by OIDC and by password";
+        return "logins by certificate, by OIDC and by password";
     }
 
     @Override

@@ -105,7 +105,7 @@ public final class MemoryBench implements Bench {
 
     private static void release(BenchNetwork network) {
         if (network.client().call("release", Agent.arguments()).path("lost").asInt() > 0) {
-            throw new BenchException("circuits were lost while nothing happened");
+            throw new BenchException("idle circuits were lost");
         }
         network.awaitNoCircuits();
     }

@@ -41,7 +41,7 @@ final class OidcLogin {
         try {
             return ControlPlane.JSON.readTree(answer).path("refresh_token").asText();
         } catch (IOException e) {
-            throw new BenchException("the answer is not JSON: " + e.getMessage(), e);
+            throw new BenchException("the response is not JSON: " + e.getMessage(), e);
         }
     }
 

@@ -32,7 +32,7 @@ public final class RestartBench implements Bench {
 
     @Override
     public String description() {
-        return "the controller is killed and started again, then routers are";
+        return "the controller is killed and restarted, then the routers";
     }
 
     @Override
@@ -63,7 +63,7 @@ public final class RestartBench implements Bench {
             rounds.add("restart.dial", "s", (dialed.path("at").asLong() - started) / 1e9);
             JsonNode held = network.client().call("release", Agent.arguments());
             if (held.path("lost").asInt() > 0) {
-                throw new BenchException("the circuit that was open did not outlive the controller");
+                throw new BenchException("the open circuit did not survive the controller restart");
             }
             network.awaitMesh();
         }

@@ -46,7 +46,7 @@ public final class StartupBench implements Bench {
                             Integer.toString(FreePorts.neighbors(PORTS)))) {
                 int code = quickstart.awaitCode();
                 if (code != 0) {
-                    throw new BenchException("quickstart ended with code " + code);
+                    throw new BenchException("quickstart exited with code " + code);
                 }
             }
             seconds.add((System.nanoTime() - began) / 1e9);

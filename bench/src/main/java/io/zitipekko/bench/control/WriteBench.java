@@ -20,7 +20,7 @@ public final class WriteBench implements Bench {
 
     @Override
     public String description() {
-        return "creations of services and identities, 16 at once";
+        return "creating services and identities, 16 at once";
     }
 
     @Override

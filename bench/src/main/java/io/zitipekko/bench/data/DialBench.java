@@ -26,7 +26,7 @@ public final class DialBench implements Bench {
 
     @Override
     public String description() {
-        return "dials a second, 1, 8 and 32 at once";
+        return "dials per second, 1, 8 and 32 at once";
     }
 
     @Override

@@ -37,7 +37,7 @@ public final class FleetBench implements Bench {
 
     @Override
     public String description() {
-        return "400 simulated routers with 79,800 links; a third of them is lost and returns";
+        return "400 simulated routers with 79,800 links; a third of them disconnect and return";
     }
 
     @Override

@@ -92,7 +92,7 @@ public final class FloorTasks {
                     Socket socket = listener.accept();
                     threads.execute(() -> handle(socket, service));
                 } catch (IOException e) {
-                    LOG.warn("accepting ended: {}", e.getMessage());
+                    LOG.warn("accept loop stopped: {}", e.getMessage());
                     return;
                 }
             }
@@ -105,7 +105,7 @@ public final class FloorTasks {
             socket.setTcpNoDelay(true);
             service.serve(socket);
         } catch (IOException e) {
-            LOG.debug("a connection ended: {}", e.getMessage());
+            LOG.debug("a connection closed: {}", e.getMessage());
         }
     }
 

@@ -94,7 +94,7 @@ public class PolicyBenchmark {
                 .with(new ChangeSet(ModelState.EMPTY.index(), changes, Proposal.Author.CONTROLLER))
                 .policies();
         if (!mayDial() || mayNotDial()) {
-            throw new IllegalStateException("the queries do not have the answers that they are to measure");
+            throw new IllegalStateException("the queries do not return the results that the benchmark expects");
         }
     }
 

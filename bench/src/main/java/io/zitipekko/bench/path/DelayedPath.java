@@ -56,7 +56,7 @@ final class DelayedPath implements AutoCloseable {
             Files.writeString(HOSTS, NEAR + " localhost\n");
         } catch (IOException e) {
             close();
-            throw new BenchException("the path cannot be made: " + e.getMessage(), e);
+            throw new BenchException("the path cannot be created: " + e.getMessage(), e);
         } catch (BenchException e) {
             close();
             throw e;
@@ -69,11 +69,12 @@ final class DelayedPath implements AutoCloseable {
             FileChannel file = FileChannel.open(LOCK, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (file.tryLock() == null) {
                 file.close();
-                throw new BenchException("another bench uses the namespace " + NAMESPACE + ": wait for its end");
+                throw new BenchException("another bench is using the namespace " + NAMESPACE
+                        + ": wait until it finishes");
             }
             return file;
         } catch (IOException e) {
-            throw new BenchException(LOCK + " cannot be locked (expected: to be root on Linux): " + e.getMessage(), e);
+            throw new BenchException(LOCK + " cannot be locked (expected: root on Linux): " + e.getMessage(), e);
         }
     }
 
@@ -98,10 +99,10 @@ final class DelayedPath implements AutoCloseable {
     private static Wire wire(Progress progress) {
         try {
             Wire netem = new NetemWire();
-            progress.say("the kernel's netem makes the path");
+            progress.say("emulating the path with the kernel's netem");
             return netem;
         } catch (BenchException e) {
-            progress.say("no netem, the bench makes the path itself (%s)", e.getMessage());
+            progress.say("no netem, so the bench emulates the path itself (%s)", e.getMessage());
             return new RelayedWire();
         }
     }

@@ -41,7 +41,7 @@ final class TunDevice implements AutoCloseable {
             ioctl(descriptor, TUNSETIFF, request);
         } catch (LastErrorException e) {
             throw new BenchException(
-                    "no TUN device: " + e.getMessage() + " (expected: Linux with /dev/net/tun, and to be root)", e);
+                    "no TUN device: " + e.getMessage() + " (expected: root on Linux, with /dev/net/tun)", e);
         }
     }
 
@@ -72,7 +72,7 @@ final class TunDevice implements AutoCloseable {
             ioctl(descriptor, TUNSETOFFLOAD, later ? CHECKSUM | SEGMENTATION : 0);
         } catch (LastErrorException e) {
             throw new BenchException(
-                    "TUN device " + name + " does not divide packets later: " + e.getMessage()
+                    "TUN device " + name + " does not support segmentation offload: " + e.getMessage()
                             + " (expected: a kernel with TUNSETOFFLOAD)",
                     e);
         }

@@ -45,7 +45,7 @@ public final class Agent implements AutoCloseable {
             commands.flush();
             String line = answers.readLine();
             if (line == null) {
-                throw process.died(new IOException("no answer"));
+                throw process.died(new IOException("no response"));
             }
             JsonNode answer = JSON.readTree(line);
             if (answer.has("error")) {

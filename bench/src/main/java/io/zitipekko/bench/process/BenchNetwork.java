@@ -241,7 +241,7 @@ public final class BenchNetwork implements AutoCloseable {
     }
 
     private void awaitController() {
-        LocalNetwork.awaitUntil("the controller answers", () -> {
+        LocalNetwork.awaitUntil("the controller responds", () -> {
             controller.requireAlive();
             try {
                 return ManagementClient.fetchAuthorities(home.apiUrl()) != null;

@@ -18,7 +18,7 @@ public final class HeapMeter {
     public static long liveBytes(RunningProcess process) {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
         if (!Files.isExecutable(jcmd)) {
-            throw new BenchException(jcmd + " is missing (expected: a JDK, not only a run-time)");
+            throw new BenchException(jcmd + " is missing (expected: a JDK, not just a JRE)");
         }
         try {
             Process running = new ProcessBuilder(jcmd.toString(), Long.toString(process.pid()), "GC.class_histogram")
@@ -28,7 +28,7 @@ public final class HeapMeter {
             Matcher total = TOTAL.matcher(text);
             if (!total.find()) {
                 throw new BenchException("the heap of " + process.role() + " cannot be read: "
-                        + text.lines().findFirst().orElse("jcmd said nothing"));
+                        + text.lines().findFirst().orElse("jcmd printed nothing"));
             }
             return Long.parseLong(total.group(1));
         } catch (IOException e) {

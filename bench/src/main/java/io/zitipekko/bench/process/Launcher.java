@@ -40,7 +40,7 @@ public record Launcher(Path script, Path logs, Map<String, String> javaOptions, 
         String script = System.getenv(SCRIPT);
         if (script == null) {
             throw new BenchException(
-                    "the bench starts further processes by the launcher: run it as './ziti-pekko bench'");
+                    "the bench starts its processes through the launcher: run it as './ziti-pekko bench'");
         }
         return Path.of(script);
     }

@@ -99,13 +99,13 @@ public final class RunningProcess implements AutoCloseable {
     }
 
     BenchException died(Throwable cause) {
-        return new BenchException(role + " ended before its time: " + lastWords(), cause);
+        return new BenchException(role + " exited prematurely: " + lastWords(), cause);
     }
 
     /** @throws BenchException when the process has ended */
     public void requireAlive() {
         if (!process.isAlive()) {
-            throw new BenchException(role + " ended before its time: " + lastWords());
+            throw new BenchException(role + " exited prematurely: " + lastWords());
         }
     }
 
@@ -166,7 +166,7 @@ public final class RunningProcess implements AutoCloseable {
     public int awaitCode() {
         try {
             if (!process.waitFor(LONGEST_RUN_SECONDS, TimeUnit.SECONDS)) {
-                throw new BenchException(role + " does not end: " + lastWords());
+                throw new BenchException(role + " did not exit: " + lastWords());
             }
             return process.exitValue();
         } catch (InterruptedException e) {

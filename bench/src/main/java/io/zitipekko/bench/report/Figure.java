@@ -67,7 +67,7 @@ public record Figure(String name, String unit, List<Double> runs, OptionalDouble
     public Figure above(double bound, String why) {
         if (min() <= bound) {
             throw new IllegalArgumentException(
-                    name + ": " + min() + " " + unit + " cannot be true (expected: above " + bound + ", " + why + ")");
+                    name + ": " + min() + " " + unit + " is implausible (expected: above " + bound + ", " + why + ")");
         }
         return this;
     }

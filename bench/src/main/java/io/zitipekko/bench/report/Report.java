@@ -52,7 +52,7 @@ public final class Report {
         if (json) {
             out.println(JSON.createObjectNode().put("name", name).put("error", why));
         } else {
-            out.printf("%-36s could not be taken: %s%n", name, why);
+            out.printf("%-36s could not be measured: %s%n", name, why);
         }
         out.flush();
     }
@@ -94,10 +94,10 @@ public final class Report {
             }
         } catch (IOException e) {
             throw new IllegalArgumentException(
-                    file + " cannot be compared with: " + e.getMessage() + " (expected: what --json prints)", e);
+                    "cannot compare with " + file + ": " + e.getMessage() + " (expected: the output of --json)", e);
         }
         if (medians.isEmpty()) {
-            throw new IllegalArgumentException(file + " holds no figure (expected: what --json prints)");
+            throw new IllegalArgumentException(file + " contains no figures (expected: the output of --json)");
         }
         return medians;
     }

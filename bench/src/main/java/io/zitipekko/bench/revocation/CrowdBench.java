@@ -106,6 +106,6 @@ public final class CrowdBench implements Bench {
         } catch (BenchException refused) {
             return;
         }
-        throw new BenchException("identity '" + name + "' lost its right and could log in");
+        throw new BenchException("identity '" + name + "' lost access but could still log in");
     }
 }

@@ -35,7 +35,7 @@ public final class RevocationBench implements Bench {
 
     @Override
     public String description() {
-        return "from the end of a right to the closed connection, by kind";
+        return "time from revocation to closed connection, by kind";
     }
 
     @Override

@@ -72,7 +72,7 @@ final class ThirdRouter {
             enable();
         } else {
             network.growTo(INDEX + 1);
-            LocalNetwork.awaitUntil("the third router takes SDKs", this::takesSdks);
+            LocalNetwork.awaitUntil("the third router accepts SDKs", this::takesSdks);
             warmUp();
         }
     }

@@ -196,7 +196,7 @@ final class VictimKinds {
 
     /** A victim with its own certificate authority. */
     private Victim ca() {
-        ThirdPartyCa authority = ThirdPartyCa.register(setup(), fresh("authority"));
+        ThirdPartyCa authority = ThirdPartyCa.register(setup(), fresh("ca"));
         String name = fresh("victim");
         authority.identity(name, "clients");
         return new Victim(

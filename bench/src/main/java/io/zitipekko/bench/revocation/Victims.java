@@ -59,7 +59,7 @@ final class Victims {
             double took = (ended.path("at").asLong() - ending) / 1e6;
             if (took < 0 && byItself) {
                 throw new BenchException("circuit " + (i + 1) + " of " + all.size() + " was closed " + -took
-                        + " ms before its right ended");
+                        + " ms before its access was revoked");
             }
             millis.add(Math.max(0, took));
         }

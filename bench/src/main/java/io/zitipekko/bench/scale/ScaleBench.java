@@ -149,8 +149,8 @@ public final class ScaleBench implements Bench {
     }
 
     private static void dialing(Setting setting) {
-        Curve rate = new Curve("Dials", "dialers at once", "dials a second");
-        Curve latency = new Curve("Time of a dial", "dialers at once", "ms");
+        Curve rate = new Curve("Dials", "concurrent dialers", "dials per second");
+        Curve latency = new Curve("Dial latency", "concurrent dialers", "ms");
         setting.warmUp("scale.dialers." + WARMING + ".rate", "/s", () -> {
             JsonNode dialed = dial(setting, WARMING);
             return Agent.millis(dialed).length / dialed.path("seconds").asDouble();
@@ -173,7 +173,7 @@ public final class ScaleBench implements Bench {
             }
             rounds.figures().forEach(setting.report()::add);
             rate.at(n);
-            rate.value("dials a second", rounds.figure(name + ".rate").median());
+            rate.value("dials per second", rounds.figure(name + ".rate").median());
             latency.at(n);
             latency.value("median", rounds.figure(name + ".p50").median());
             latency.value("99th percentile", rounds.figure(name + ".p99").median());

@@ -48,7 +48,7 @@ final class FigureTest {
 
         assertThatThrownBy(() -> Figure.of("memory.circuit", "KiB", -1.5)).hasMessageContaining("none below zero");
         assertThatThrownBy(() -> restart.above(0.2, "a JVM has to start"))
-                .hasMessage("restart.router: 0.09 s cannot be true (expected: above 0.2, a JVM has to start)");
+                .hasMessage("restart.router: 0.09 s is implausible (expected: above 0.2, a JVM has to start)");
         assertThat(restart.above(0.05, "no reason")).isEqualTo(restart);
     }
 

@@ -65,7 +65,7 @@ final class ReportTest {
 
         assertThatThrownBy(() -> Report.readMedians(file))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("holds no figure");
+                .hasMessageContaining("contains no figures");
     }
 
     @Test
@@ -75,6 +75,6 @@ final class ReportTest {
         report.missing("bind.rate", "the host is gone");
 
         assertThat(report.complete()).isFalse();
-        assertThat(printed()).contains("bind.rate").contains("could not be taken: the host is gone");
+        assertThat(printed()).contains("bind.rate").contains("could not be measured: the host is gone");
     }
 }
