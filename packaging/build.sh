@@ -20,7 +20,7 @@ name=$(sed -n 's:^  <artifactId>\(.*\)</artifactId>$:\1:p' "$root/pom.xml" | hea
 version=$(sed -n 's:^ *<revision>\(.*\)</revision>$:\1:p' "$root/pom.xml" | head -n 1)
 about=$(sed -n 's:^  <description>\(.*\)</description>$:\1:p' "$root/pom.xml" | head -n 1)
 for kind in "${kinds[@]}"; do
-  case $kind in tar | deb | image | chart | maven) ;; *) die "there is no package '$kind' (there are: tar deb image chart maven)" ;; esac
+  case $kind in tar | deb | image | chart | maven) ;; *) die "unknown package '$kind' (expected: tar deb image chart maven)" ;; esac
 done
 read -r commit committed <<<"$("$packaging/commit.sh")"
 # Every file is as old as the commit, so that the same commit gives the same packages.
@@ -37,11 +37,11 @@ out=$(cd "$out" && pwd)
 
 # The libraries for applications are the same for all systems.
 if [ "${kinds[*]}" != maven ]; then
-  [ "$(uname -s)" = Linux ] || die "packages are made on Linux only, and this is $(uname -s)"
+  [ "$(uname -s)" = Linux ] || die "packages are built on Linux only, and this is $(uname -s)"
   case "$(uname -m)" in
     x86_64) platform=linux-x64 architecture=amd64 ;;
     aarch64) platform=linux-arm64 architecture=arm64 ;;
-    *) die "packages are made on x86_64 and aarch64 only, and this is $(uname -m)" ;;
+    *) die "packages are built on x86_64 and aarch64 only, and this is $(uname -m)" ;;
   esac
 fi
 
@@ -71,7 +71,7 @@ tree=$work/$name-$version
 case " ${kinds[*]} " in *' tar '* | *' deb '* | *' image '*)
   jdk=$(choose_jdk "$java_home")
   java_version=$(jdk_fact "$jdk" JAVA_VERSION)
-  say "the packages get Java $java_version of $jdk"
+  say "bundling Java $java_version from $jdk"
   java_version=${java_version%%.*}
   warn_of_old_jdk "$jdk" "$(date +%F)"
   make_tree ;;

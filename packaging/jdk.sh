@@ -31,7 +31,7 @@ choose_jdk() { # JDK-THAT-BUILDS
   [ -n "$jdk" ] || jdk=$(newest_jdk "$1" /usr/{lib,lib64}/jvm/* /usr/java/* /opt/{java/*,*jdk*} /opt/hostedtoolcache/Java_*/*/* \
     "$home"/{.sdkman/candidates/java,.jdks,.asdf/installs/java,.local/share/mise/installs/java}/*)
   jdk=${jdk:-$1}
-  makes_runtimes "$jdk" || die "$jdk cannot make a Java runtime: install a whole JDK with 'bin/jlink' and 'jmods' (Debian: default-jdk-headless), or name one in ZITI_PEKKO_PACKAGE_JDK"
+  makes_runtimes "$jdk" || die "$jdk cannot create a Java runtime: install a full JDK with 'bin/jlink' and 'jmods' (Debian: default-jdk-headless), or set ZITI_PEKKO_PACKAGE_JDK to one"
   printf %s "$jdk"
 }
 

@@ -2,7 +2,7 @@
 # The files that all packages have, below $tree: launcher, libraries, Java runtime, archive of classes, manual, completion, docs.
 
 make_tree() {
-  say "copying libraries and making a Java runtime …"
+  say "copying libraries and creating a Java runtime …"
   mkdir -p "$tree/bin" "$tree/lib"
   filled "$packaging/launcher.sh" >"$tree/bin/$name"
   chmod 755 "$tree/bin/$name"
@@ -37,7 +37,7 @@ make_manual() {
 
 # What one run of all parts has loaded. The JVM writes this file alone anew each time.
 make_archive_of_classes() {
-  say "making starts quick …"
+  say "creating the class archive for faster startup …"
   local try
   for try in 1 2; do
     # The path of the archive is relative, because these options are separated by spaces.
@@ -50,6 +50,6 @@ make_archive_of_classes() {
     rm -rf "$work/network" "$work/classes.jsa"
     say "try $try failed: $(tail -n 1 "$work/log")"
   done
-  "$tree/bin/$name" --version >"$work/log" 2>&1 || die "the packed program does not start: $(tail -n 1 "$work/log")"
+  "$tree/bin/$name" --version >"$work/log" 2>&1 || die "the packaged program does not start: $(tail -n 1 "$work/log")"
   say "warning: these packages have no class archive, so their commands start slower. Build them again when the machine is less busy"
 }

@@ -8,7 +8,7 @@ make_chart() {
   done
   archived "$work/chart" "$name" | gzip -n -3 >"$package"
   for file in compose.yaml compose.several.yaml; do filled "$packaging/chart/$file" >"$out/$file"; done
-  say "made ${package#"$PWD/"}, and compose.yaml and compose.several.yaml beside it"
+  say "built ${package#"$PWD/"}, and compose.yaml and compose.several.yaml beside it"
 }
 
 make_chart

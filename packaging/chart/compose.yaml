@@ -23,7 +23,7 @@ services:
     # Podman takes no health check from an image.
     healthcheck: { test: [ CMD, health ], interval: 10s, timeout: 5s, retries: 3, start_period: 5m }
 
-  # Hands the router its enrollment token, and ends. So the router sees neither the password nor the controller's keys.
+  # Hands the router its enrollment token, and exits. So the router sees neither the password nor the controller's keys.
   router-token:
     image: @name@:@version@
     entrypoint: [start-node, token]

@@ -1,15 +1,15 @@
 image:
   repository: @name@
-  # Without it the chart's version.
+  # Defaults to the chart's version.
   tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# Name of your own Secret with the network's root authority (tls.crt, tls.key) and the administrator's password (password). Needed where the chart is
-# rendered without the cluster: 'helm template', Argo CD. Without it the first installation makes one and keeps it.
+# Name of your own Secret with the network's root CA (tls.crt, tls.key) and the administrator's password (password). Needed where the chart is
+# rendered without the cluster: 'helm template', Argo CD. If empty, the first install creates one and keeps it.
 secret: ""
 
-# Password of the administrator 'admin'. Without it the first installation makes one.
+# Password of the administrator 'admin'. If empty, the first install generates one.
 password: ""
 
 # OpenShift gives each namespace its own users: --set podSecurityContext.runAsUser=null --set podSecurityContext.fsGroup=null
@@ -19,35 +19,35 @@ podSecurityContext:
   fsGroup: 10001
   seccompProfile: { type: RuntimeDefault }
 
-# An upgrade is refused while one of several controllers or routers is not ready, because it would stop another one. true lets it go ahead.
+# An upgrade is refused while a controller or router replica is not ready, because it would stop another one. Set true to upgrade anyway.
 upgradeWhileDegraded: false
 
 controller:
-  # 1, 3 or 5. Several go on when one of them fails.
+  # 1, 3 or 5. With 3 or 5 (HA), the cluster survives the failure of a controller.
   replicas: 1
-  # Counts only if Helm finds no installed controller, or cannot look ('helm template', Argo CD). Kubernetes cannot change it later.
+  # Used only if Helm finds no installed controller, or cannot query the cluster ('helm template', Argo CD). Kubernetes cannot change it later.
   # Set OrderedReady if such a tool installed one controller with chart 0.1.0.
   podManagementPolicy: Parallel
-  # HOST:PORT by which routers and applications reach the controller, or the first one. Without it the name of its service in the cluster.
+  # HOST:PORT at which routers and applications reach the controller, or the first one. Defaults to the name of its Service in the cluster.
   address: ""
   # The same for the other controllers.
   otherAddresses: []
-  # Name of a ConfigMap. Its key ca.crt has further authorities to trust, for identity providers. For the cluster's own one: kube-root-ca.crt.
+  # Name of a ConfigMap. Its key ca.crt holds additional CAs to trust for identity providers. For the cluster's own CA: kube-root-ca.crt.
   authorities: ""
   service:
     type: ClusterIP
     annotations: {}
   metrics:
-    # Serves /metrics by HTTPS at port 9090 of the pods, with the routers' metrics. Every pod in the cluster can read them.
+    # Serves /metrics over HTTPS on port 9090 of the pods, with the routers' metrics. Every pod in the cluster can read them.
     enabled: false
     # For the Prometheus Operator.
     podMonitor:
       enabled: false
       labels: {}
   storage: 2Gi
-  # Without it the cluster's default. It cannot be changed later.
+  # If empty, the cluster's default. It cannot be changed later.
   storageClass: ""
-  # Size of the Java heap. The limit of memory needs some 500 MiB more.
+  # Size of the Java heap. The memory limit must be about 500 MiB higher.
   heap: 1g
   resources:
     requests: { cpu: 250m, memory: 1Gi }
@@ -60,12 +60,12 @@ controller:
   priorityClassName: ""
   podLabels: {}
   podAnnotations: {}
-  # Further variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG }.
+  # Extra environment variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG }.
   env: []
 
 router:
   replicas: 2
-  # HOST:PORT by which applications reach the first router, the second one, and so on. Each gets a service of its own.
+  # HOST:PORT at which applications reach the first router, the second one, and so on. Each gets a service of its own.
   # A router without an address is reachable only inside the cluster.
   addresses: []
   service:
@@ -86,5 +86,5 @@ router:
   priorityClassName: ""
   podLabels: {}
   podAnnotations: {}
-  # Further variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG }.
+  # Extra environment variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG }.
   env: []

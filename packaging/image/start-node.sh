@@ -110,7 +110,7 @@ first_controller() {
       authority $signer tls
     fi
   elif [ $name != ctrl1 ]; then
-    echo "start-node: $name needs the network's authority: copy the folder 'authority' from the volume of the first controller" >&2
+    echo "start-node: $name needs the network's CA: copy the 'authority' folder from the volume of the first controller" >&2
     exit 1
   elif [ ! -f $root/certs/root-ca.chain.pem ]; then
     @name@ pki create root --pki-root pki --trust-domain "$domain"
@@ -130,14 +130,14 @@ begin_network() {
     ! said=$(@name@ controller edge init controller.yml -u admin <"$ZITI_PEKKO_PASSWORD" 2>&1)
   do
     case $said in
-      *'already initialized'*) said='an earlier start has made the administrator'; break ;;
+      *'already initialized'*) said='an earlier start created the administrator'; break ;;
     esac
     several || { printf '%s\n' "$said" >&2; exit 1; }
     case $said in
-      *'has a network already'* | *'cannot begin a new network now'*) break ;;
+      *'has a network already'* | *'cannot initialize a new cluster now'*) break ;;
       # It serves, and waits for no administrator. The first time, it may still be starting.
       *'in use by another running controller'*)
-        [ -z "$serves" ] || { said='an earlier start has made the administrator'; break; }
+        [ -z "$serves" ] || { said='an earlier start created the administrator'; break; }
         serves=yes ;;
     esac
     [ "$said" = "$heard" ] || printf '%s\n' "$said" >&2
@@ -196,7 +196,7 @@ log_in() {
     case $said in
       # Further attempts would lock the administrator out.
       *INVALID_AUTH*)
-        echo "start-node: $ZITI_PEKKO_PASSWORD has another password than the administrator: correct the variable or secret from which it comes, and start this container again. The next attempt is in a day" >&2
+        echo "start-node: $ZITI_PEKKO_PASSWORD does not hold the administrator's password: correct the variable or secret that it comes from, and restart this container. Retrying in a day" >&2
         sleep 86400 ;;
       *) sleep 5 ;;
     esac
@@ -263,7 +263,7 @@ router() {
   elif [ -f router.made ]; then
     old=$(cat router.made)
     [ -z "$old" ] || [ "$old" = "$address" ] \
-      || echo "start-node: this router was made for $old, so ZITI_PEKKO_ADDRESS=$address has no effect: docs/guides/networking.md tells how to change the name or port of a node" >&2
+      || echo "start-node: this router was created for $old, so ZITI_PEKKO_ADDRESS=$address has no effect: docs/guides/networking.md explains how to change the name or port of a node" >&2
   fi
   advertise_public_address
   [ -z "${ZITI_PEKKO_HEALTH:-}" ] || answer_health_checks

@@ -75,7 +75,7 @@ public final class CentralRules {
             require(!text(project, element).isEmpty(), pom, "lacks " + element);
         }
         for (String element : List.of("url", "scm/url")) {
-            require(text(project, element).matches("https?://.+"), pom, "has no web address as " + element);
+            require(text(project, element).matches("https?://.+"), pom, "has no URL in " + element);
         }
         // Maven knows this one variable without the parent.
         String content = project.getTextContent().replace(OWN_VERSION, "");

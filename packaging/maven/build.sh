@@ -17,9 +17,9 @@ make_maven() {
   # Fixtures are for this project's own tests.
   find "$repository" -name '*-tests.jar*' -delete
   if [ -n "$address" ]; then
-    "$java_home/bin/java" "$packaging/maven/CentralRules.java" "$repository" ${key:+--signed} || die "the libraries break rules of Maven Central"
+    "$java_home/bin/java" "$packaging/maven/CentralRules.java" "$repository" ${key:+--signed} || die "the libraries violate Maven Central's requirements"
   else
-    say "the POMs name no URL of the project, which only Maven Central needs: ZITI_PEKKO_URL sets it"
+    say "the POMs have no project URL, which only Maven Central needs: set it with ZITI_PEKKO_URL"
   fi
   say "made ${repository#"$PWD/"}"
 }

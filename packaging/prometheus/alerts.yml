@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/guides/monitoring.md tells how to use them.
+# Alert rules for Prometheus. docs/guides/monitoring.md explains how to use them.
 groups:
   - name: ziti-pekko
     rules:
@@ -7,8 +7,8 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
-          description: "Prometheus gets no measurements from this node."
+          summary: "{{ $labels.instance }} is down"
+          description: "Prometheus cannot scrape metrics from this node."
       - alert: ZitiRouterOffline
         expr: max by (source_entity_id, name) (ziti_router_online) == 0
         for: 2m
@@ -21,21 +21,21 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "controller {{ $labels.source_id }} stores no changes"
-          description: "Its health check names the reason, for example a full disk."
+          summary: "controller {{ $labels.source_id }} cannot accept writes"
+          description: "Its health check gives the reason, for example a full disk."
       - alert: ZitiNoLeader
         expr: ziti_log_has_leader == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "controller {{ $labels.source_id }} knows no leader"
-          description: "Dials go on. Changes need a majority of the controllers."
+          summary: "controller {{ $labels.source_id }} has no Raft leader"
+          description: "Dials still work. Writes need quorum, a majority of the controllers."
       - alert: ZitiControllerBehind
         expr: ziti_log_behind_seconds > 10
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "controller {{ $labels.source_id }} lacks the leader's changes"
+          summary: "controller {{ $labels.source_id }} is lagging behind the leader"
       - alert: ZitiControllerUnreachable
         expr: ziti_controllers_unreachable > 0
         for: 2m
@@ -47,36 +47,36 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: "a certificate of controller {{ $labels.source_id }} ends in {{ $value | humanizeDuration }}"
-          description: "Then nobody can connect to it. docs/guides/certificates.md tells how to renew it."
+          summary: "a certificate of controller {{ $labels.source_id }} expires in {{ $value | humanizeDuration }}"
+          description: "Once it expires, nobody can connect to this controller. To renew it, see docs/guides/certificates.md."
       - alert: ZitiAuthorityEnds
         expr: ziti_authority_remaining_seconds < 90 * 86400
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "the signing authority of controller {{ $labels.source_id }} ends in {{ $value | humanizeDuration }}"
-          description: "Replace it more than 30 days before. docs/guides/certificates.md tells how."
+          summary: "the signing CA of controller {{ $labels.source_id }} expires in {{ $value | humanizeDuration }}"
+          description: "Replace it more than 30 days before it expires. See docs/guides/certificates.md."
       - alert: ZitiDialsFail
         expr: >-
           sum(rate(ziti_dials_total{result!="SUCCESS"}[5m])) / sum(rate(ziti_dials_total[5m])) > 0.05
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the dials fail"
-          description: "The label result of ziti_dials_total has the causes."
+          summary: "{{ $value | humanizePercentage }} of dials are failing"
+          description: "The result label of ziti_dials_total has the causes."
       - alert: ZitiDialsRefused
         expr: max by (source_id) (ziti_edge_dial_failures) > 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "router {{ $labels.source_id }} refuses {{ $value | humanize }} dials a second"
-          description: "Its log and the events 'alert' name the identities, the services and the reasons."
+          summary: "router {{ $labels.source_id }} is refusing {{ $value | humanize }} dials per second"
+          description: "Its log and the 'alert' events show the identities, services and reasons."
       - alert: ZitiLoginsFail
         expr: sum by (method) (rate(ziti_logins_total{result="fail"}[5m])) > 1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value | humanize }} log-ins a second fail ({{ $labels.method }})"
+          summary: "{{ $value | humanize }} logins per second are failing ({{ $labels.method }})"
       - alert: ZitiLinkSlow
         expr: max by (source_entity_id) (ziti_link_latency_bucket{le=~"0.50?"}) > 5e8
         for: 5m
@@ -88,8 +88,8 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "router {{ $labels.source_id }} drops {{ $value | humanize }} payloads a second"
-          description: "Their senders repeat them. A link or a host is too slow."
+          summary: "router {{ $labels.source_id }} is dropping {{ $value | humanize }} payloads per second"
+          description: "Their senders retransmit them. A link or a host is too slow."
       - alert: ZitiMemoryFull
         expr: >-
           sum by (source_id) (jvm_memory_used_bytes{area="heap"})
@@ -97,4 +97,4 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "node {{ $labels.source_id }} uses {{ $value | humanizePercentage }} of its memory"
+          summary: "node {{ $labels.source_id }} is using {{ $value | humanizePercentage }} of its heap"

@@ -21,7 +21,7 @@ finish() {
   local code=$?
   kill "${pid[@]}" 2>/dev/null || true
   wait
-  if [ $code = 0 ]; then rm -rf "$work"; else echo "no fixture was made; config files and logs are in $work" >&2; fi
+  if [ $code = 0 ]; then rm -rf "$work"; else echo "no fixture was created; config files and logs are in $work" >&2; fi
   exit $code
 }
 trap finish EXIT
@@ -60,7 +60,7 @@ for n in 1 2; do
     --cluster-address 127.0.0.1:$((base + 2 * n - 1)) -o ctrl$n.yml >/dev/null
   start ctrl$n "$ziti" controller run ctrl$n.yml
 done
-for n in 1 2; do await "ctrl$n starts" grep waits ctrl$n.log; done
+for n in 1 2; do await "ctrl$n starts" grep -E 'waits|waiting' ctrl$n.log; done
 "$ziti" agent cluster init admin admin-password 'Default Admin' --pid "${pid[ctrl1]}" >/dev/null
 await "the administrator logs in" log_in management admin admin-password
 admin=$(log_in management admin admin-password)
@@ -141,7 +141,7 @@ snapshots() { find "$data" -name 'snapshot.*[0-9]' | sort; }
 before=$(snapshots)
 for ((n = 0; ; n++)); do
   [ "$(snapshots)" = "$before" ] || break
-  [ $n -lt $((4 * snapshot_after)) ] || { echo "the controller writes no snapshot" >&2; exit 1; }
+  [ $n -lt $((4 * snapshot_after)) ] || { echo "the controller wrote no snapshot" >&2; exit 1; }
   manage PATCH "services/$deleted" "{\"tags\":{\"change\":$n}}" >/dev/null
 done
 manage DELETE "services/$deleted" >/dev/null

@@ -34,17 +34,17 @@ notes() { awk '/^## / { section++; next } section == 1' CHANGELOG.md; }
 check_tree() {
   local outdated
   [[ $version =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]] || die "<revision> in pom.xml is '$version' (expected: three numbers, like 0.2.0)"
-  [ -e .git ] || die "$root is no git clone"
+  [ -e .git ] || die "$root is not a git clone"
   [ -z "$(git status --porcelain)" ] || die "the tree has uncommitted changes: commit or remove what 'git status' shows"
   git symbolic-ref -q HEAD >/dev/null || die "no branch is checked out: switch to the branch that gets the release"
   git var GIT_COMMITTER_IDENT >/dev/null || die "git cannot commit: set user.name and user.email"
-  [ -z "$(git tag --list "$tag")" ] || die "$version is released already: raise <revision> in pom.xml"
+  [ -z "$(git tag --list "$tag")" ] || die "$version is already released: raise <revision> in pom.xml"
   [ "$(grep -m 1 '^## ' CHANGELOG.md)" = "$heading" ] || die "the first section of CHANGELOG.md must have the heading '$heading'"
   grep -q '^- ' <<<"$(notes)" || die "CHANGELOG.md lists no change for $version"
   outdated=$(grep -nE '(ziti-pekko(-sdk)?[-_:]|<version>)[0-9]+\.[0-9]+\.[0-9]+' README.md docs/{install,guides/java-sdk}.md | grep -vF "$version" || true)
-  [ -z "$outdated" ] || die "these examples name another version than $version:"$'\n'"$outdated"
+  [ -z "$outdated" ] || die "these examples use a version other than $version:"$'\n'"$outdated"
   ZITI_PEKKO_URL=$(project_address "$root")
-  [ -n "$ZITI_PEKKO_URL" ] || die "the POMs need the project's URL, and the git remote 'origin' tells none: add --url https://HOST/PATH"
+  [ -n "$ZITI_PEKKO_URL" ] || die "the POMs need the project's URL, and the git remote 'origin' does not provide one: add --url https://HOST/PATH"
   export ZITI_PEKKO_URL
   [ -z "$key" ] || gpg --list-secret-keys "$key" >/dev/null || die "gpg has no secret key '$key'"
   [ ! -e "$target" ] || die "$target exists: remove it"
@@ -91,7 +91,7 @@ make_packages
 released=$(git rev-parse HEAD)
 
 cd "$root"
-git merge -q --ff-only "$released" || die "the branch has changed meanwhile: start again"
+git merge -q --ff-only "$released" || die "the branch changed during the release: start again"
 { echo "ziti-pekko $version"; notes; } | git tag --annotate ${key:+"--local-user=$key"} --cleanup=whitespace --file=- "$tag" "$released"
 mkdir -p dist
 mv "$out" "$target"

@@ -1,7 +1,7 @@
 {{- $name := include "name" . }}
 {{- $replicas := int .Values.controller.replicas }}
 {{- if not (has $replicas (list 1 3 5)) }}
-{{- fail (printf "controller.replicas: %d (expected: 1, 3 or 5, because an even number is no safer than one less)" $replicas) }}
+{{- fail (printf "controller.replicas: %d (expected: 1, 3 or 5, because an even number tolerates no more failures than one fewer)" $replicas) }}
 {{- end }}
 {{- $now := lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-controller" $name) }}
 {{- /* With OrderedReady, the first controller would wait for a majority, and Kubernetes for the first controller. Earlier charts had it, and it cannot be
@@ -11,14 +11,14 @@ changed. Values that 'helm upgrade --reuse-values' took from an earlier chart la
 {{- if $now }}
 {{- $policy = $now.spec.podManagementPolicy }}
 {{- if lt $replicas (int $now.spec.replicas) }}
-{{- fail (printf "controller.replicas: %d, but %d controllers run, and the remaining ones would lack a majority: remove the last ones with 'agent cluster remove', run 'kubectl scale statefulset %s-controller --replicas=%d', and repeat this command" $replicas (int $now.spec.replicas) $name $replicas) }}
+{{- fail (printf "controller.replicas: %d, but %d controllers are running, and the remaining ones would lose quorum: remove the last ones with 'agent cluster remove', run 'kubectl scale statefulset %s-controller --replicas=%d', and rerun this command" $replicas (int $now.spec.replicas) $name $replicas) }}
 {{- end }}
 {{- end }}
 {{- if and (gt $replicas 1) (eq $policy "OrderedReady") }}
 {{- if and $now (not (contains "6262" (toJson (dig "spec" "template" "" $now)))) }}
-{{- fail "the controller has no port for others yet: upgrade it with controller.replicas=1 first" }}
+{{- fail "the controller has no cluster port yet: upgrade it with controller.replicas=1 first" }}
 {{- end }}
-{{- fail (printf "the set of the controller has podManagementPolicy OrderedReady, which cannot start several: run the commands for 'a network of an earlier chart' in docs/guides/high-availability.md, which hand over its signing authority and then delete the set %s-controller, but not its pod. Then repeat this command with controller.podManagementPolicy=Parallel" $name) }}
+{{- fail (printf "the controller's StatefulSet has podManagementPolicy OrderedReady, which cannot start an HA cluster: follow the steps for an earlier chart in docs/guides/kubernetes-and-docker.md, which share its signing CA and then delete the StatefulSet %s-controller, but not its pod. Then rerun this command with controller.podManagementPolicy=Parallel" $name) }}
 {{- end }}
 {{- include "refuseWhileDegraded" (dict "root" . "set" $now) }}
 {{- $addresses := include "addresses" . | splitList "," }}

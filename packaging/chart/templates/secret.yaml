@@ -4,7 +4,7 @@
 {{- /* 'helm template' would make another authority each time, which no node trusts. It knows no kinds. Argo CD names it those whose objects can be listed,
 so look for a kind without a list: only Helm itself learns it from the cluster. */}}
 {{- if not (or $kept (.Capabilities.APIVersions.Has "authorization.k8s.io/v1/SelfSubjectAccessReview")) }}
-{{- fail "without a cluster the network's authority cannot be looked up, and each run would make another one: create a Secret with tls.crt, tls.key and password, and add --set secret=NAME" }}
+{{- fail "without cluster access the network's root CA cannot be looked up, and each run would generate a new one: create a Secret with tls.crt, tls.key and password, and add --set secret=NAME" }}
 {{- end }}
 apiVersion: v1
 kind: Secret
