@@ -64,9 +64,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Nullable
     Long bytes;
 
-    @Option(
-            names = "--warmup",
-            description = "Warm up until nothing has improved for this many seconds (default: 10).")
+    @Option(names = "--warmup", description = "Warm up until nothing has improved for this many seconds (default: 10).")
     @Nullable
     Double warmup;
 
@@ -178,9 +176,7 @@ public final class BenchCommand implements Callable<Integer> {
             return charts;
         }
         // The curves of a quick run have no meaning, so they stay out of the documentation.
-        return quick
-                ? folder.resolve("charts")
-                : Launcher.scriptOfThisRun().resolveSibling("docs/internals/charts");
+        return quick ? folder.resolve("charts") : Launcher.scriptOfThisRun().resolveSibling("docs/internals/charts");
     }
 
     private static void run(Bench bench, Setting setting) {

@@ -155,9 +155,7 @@ final class StoredIdentity implements RenewedCertificates {
         if (named.isPresent()) {
             changes.merge(named.get(), pem, String::concat);
         } else {
-            id(root).put(
-                            IdentityJson.spelling(id(root), field),
-                            RenewedCas.inForm(String.valueOf(before), pem));
+            id(root).put(IdentityJson.spelling(id(root), field), RenewedCas.inForm(String.valueOf(before), pem));
         }
     }
 

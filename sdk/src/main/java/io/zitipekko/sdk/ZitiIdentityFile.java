@@ -74,10 +74,9 @@ public record ZitiIdentityFile(
      */
     public static ZitiIdentityFile read(Path file) throws IOException {
         if (IdentityKeyStore.is(file)) {
-            throw new IllegalArgumentException(
-                    "identity file " + file
-                            + " is a key store: read it with ZitiIdentityFile.read(file, password), and write it"
-                            + " as an identity file");
+            throw new IllegalArgumentException("identity file " + file
+                    + " is a key store: read it with ZitiIdentityFile.read(file, password), and write it"
+                    + " as an identity file");
         }
         String text = SavedText.read(file, IdentityJson.MAX_BYTES);
         try {

@@ -21,8 +21,7 @@ import java.util.List;
  * @param fabric the connected routers and the terminators
  * @param authority the certificate authority of the network; {@code /.well-known/est/cacerts} returns its certificates
  */
-public record ClientContext(
-        ApiContext api, SessionServices sessions, FabricDirectory fabric, NetworkCa authority) {
+public record ClientContext(ApiContext api, SessionServices sessions, FabricDirectory fabric, NetworkCa authority) {
     ModelView view() {
         return api.model().view();
     }

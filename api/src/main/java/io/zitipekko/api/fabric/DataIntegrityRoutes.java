@@ -88,8 +88,9 @@ public final class DataIntegrityRoutes {
                             && view.get(target, target.idOf().apply(id)).isEmpty()
                             // The remains of a deleted entity are removed little by little.
                             && Orphans.stands(view, type, entity)) {
-                        findings.add(type + " '" + entity.id() + "': " + reference.key().name() + " refers to "
-                                + target + " '" + id + "', which does not exist");
+                        findings.add(type + " '" + entity.id() + "': "
+                                + reference.key().name() + " refers to " + target + " '" + id
+                                + "', which does not exist");
                     }
                 }
             }

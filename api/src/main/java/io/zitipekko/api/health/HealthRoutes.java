@@ -101,11 +101,13 @@ public final class HealthRoutes {
             return Optional.of("this controller is no longer a cluster member");
         }
         if (self.get().differs()) {
-            return Optional.of("its model differs from the leader's: stop it, remove it from the cluster, empty its data"
-                    + " folder, start it, and add it again");
+            return Optional.of(
+                    "its model differs from the leader's: stop it, remove it from the cluster, empty its data"
+                            + " folder, start it, and add it again");
         }
         if (self.get().behind().compareTo(BEHIND_AT_MOST) >= 0) {
-            return Optional.of("it has lagged behind the leader for " + self.get().behind().toSeconds() + " s");
+            return Optional.of(
+                    "it has lagged behind the leader for " + self.get().behind().toSeconds() + " s");
         }
         return model.view()
                         .get(Controllers.TYPE, new ControllerId(cluster.self()))

@@ -183,7 +183,8 @@ public final class RequestPipeline {
         }
     }
 
-    private void refused(AccessRefused.RequestKind door, Optional<Caller> caller, TlsPeer peer, String call, String reason) {
+    private void refused(
+            AccessRefused.RequestKind door, Optional<Caller> caller, TlsPeer peer, String call, String reason) {
         context.events()
                 .publish(new AccessRefused(
                         context.clock().instant(),
@@ -217,7 +218,9 @@ public final class RequestPipeline {
                 call,
                 caller.isPresent()
                         ? "the caller lacks a permission or is only partially authenticated"
-                        : resolution instanceof CallerResolver.Nobody ? "no session token was provided" : "no such session");
+                        : resolution instanceof CallerResolver.Nobody
+                                ? "no session token was provided"
+                                : "no such session");
         if (resolution instanceof CallerResolver.Refused refused) {
             throw ApiErrors.unauthorized(refused.challenges());
         }

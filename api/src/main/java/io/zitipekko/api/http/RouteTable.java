@@ -72,8 +72,8 @@ public final class RouteTable {
             }
         }
         if (node.methods.putIfAbsent(route.method(), route) != null) {
-            throw new IllegalArgumentException("route " + route.method() + " " + route.path()
-                    + " (already registered)");
+            throw new IllegalArgumentException(
+                    "route " + route.method() + " " + route.path() + " (already registered)");
         }
     }
 

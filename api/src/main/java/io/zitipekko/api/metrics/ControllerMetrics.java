@@ -61,10 +61,9 @@ public final class ControllerMetrics implements AutoCloseable {
                 "ziti.certificate.remaining.seconds",
                 "Seconds until the first of this controller's certificates expires",
                 () -> certificates.get().toSeconds());
-        meters.gauge(
-                "ziti.authority.remaining.seconds",
-                "Seconds until the signing CA expires",
-                () -> authority.get().toSeconds());
+        meters.gauge("ziti.authority.remaining.seconds", "Seconds until the signing CA expires", () -> authority
+                .get()
+                .toSeconds());
         MeterRegistry registry = meters.registry();
         this.failures = new ServiceFailures(registry);
         this.dialTime = Timer.builder("ziti.dial.time")
@@ -124,9 +123,11 @@ public final class ControllerMetrics implements AutoCloseable {
                         "ziti.log.has.leader",
                         "1 if this controller knows a Raft leader",
                         () -> controller.cluster().leader().isPresent() ? 1 : 0)
-                .gauge("ziti.log.behind.seconds", "Seconds for which this controller has lagged behind the leader", () -> self().map(
-                                member -> member.behind().toMillis() / 1000.0)
-                        .orElse(0.0))
+                .gauge(
+                        "ziti.log.behind.seconds",
+                        "Seconds for which this controller has lagged behind the leader",
+                        () -> self().map(member -> member.behind().toMillis() / 1000.0)
+                                .orElse(0.0))
                 .gauge(
                         "ziti.controllers",
                         "Controllers in the cluster",

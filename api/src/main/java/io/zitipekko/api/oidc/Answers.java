@@ -101,8 +101,7 @@ public final class Answers {
     private static ApiResponse refusal(RequestContext request, OidcException refusal) {
         return ResponseFormat.isPage(request)
                 ? LoginPage.notice(
-                                "Invalid request",
-                                "The application sent an invalid request: " + refusal.getMessage())
+                                "Invalid request", "The application sent an invalid request: " + refusal.getMessage())
                         .answer(400)
                 : error(400, refusal);
     }

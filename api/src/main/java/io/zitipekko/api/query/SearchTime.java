@@ -67,9 +67,8 @@ final class SearchTime implements AutoCloseable {
         }
         if (!isSlow && now - quickUntil >= 0) {
             if (!slow.tryAcquire()) {
-                throw new TooSlowException(
-                        "too many slow queries at once: use a filter with fewer terms, sort by fewer"
-                                + " fields, or try again later");
+                throw new TooSlowException("too many slow queries at once: use a filter with fewer terms, sort by fewer"
+                        + " fields, or try again later");
             }
             isSlow = true;
         }

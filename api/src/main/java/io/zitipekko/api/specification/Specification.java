@@ -32,7 +32,11 @@ final class Specification {
         out.putArray("produces").add(ApiResponse.JSON);
         ObjectNode credentials = out.putObject("securityDefinitions");
         header(credentials, "ztSession", "zt-session", "the token of a legacy API session");
-        header(credentials, "accessToken", "Authorization", "'Bearer ' followed by an access token from the controller");
+        header(
+                credentials,
+                "accessToken",
+                "Authorization",
+                "'Bearer ' followed by an access token from the controller");
         ArrayNode either = out.putArray("security");
         credentials.fieldNames().forEachRemaining(name -> either.addObject().putArray(name));
         ObjectNode paths = out.putObject("paths");

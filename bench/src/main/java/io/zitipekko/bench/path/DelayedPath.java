@@ -69,8 +69,8 @@ final class DelayedPath implements AutoCloseable {
             FileChannel file = FileChannel.open(LOCK, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (file.tryLock() == null) {
                 file.close();
-                throw new BenchException("another bench is using the namespace " + NAMESPACE
-                        + ": wait until it finishes");
+                throw new BenchException(
+                        "another bench is using the namespace " + NAMESPACE + ": wait until it finishes");
             }
             return file;
         } catch (IOException e) {

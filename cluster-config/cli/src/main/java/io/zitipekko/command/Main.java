@@ -1,6 +1,9 @@
 package io.zitipekko.command;
 
 import com.typesafe.config.ConfigFactory;
+import io.zitipekko.command.application.EnrollCommand;
+import io.zitipekko.command.application.HostCommand;
+import io.zitipekko.command.application.ProxyCommand;
 import io.zitipekko.command.cluster.AgentCommand;
 import io.zitipekko.command.cluster.OpsCommand;
 import io.zitipekko.command.create.CreateFileCommand;
@@ -9,9 +12,6 @@ import io.zitipekko.command.fleet.FabricCommand;
 import io.zitipekko.command.pki.PkiCommand;
 import io.zitipekko.command.run.ControllerCommand;
 import io.zitipekko.command.run.RouterCommand;
-import io.zitipekko.command.application.EnrollCommand;
-import io.zitipekko.command.application.HostCommand;
-import io.zitipekko.command.application.ProxyCommand;
 import io.zitipekko.node.ProductVersion;
 import io.zitipekko.quickstart.QuickstartCommand;
 import io.zitipekko.transport.provider.NativeCryptography;

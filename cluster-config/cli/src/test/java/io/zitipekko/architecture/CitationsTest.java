@@ -51,7 +51,9 @@ final class CitationsTest {
                 }
             }
         }
-        assertThat(missing).as("cited sections that docs/internals/protocol lacks").isEmpty();
+        assertThat(missing)
+                .as("cited sections that docs/internals/protocol lacks")
+                .isEmpty();
         assertThat(citations).as("citations found").isGreaterThan(200);
     }
 

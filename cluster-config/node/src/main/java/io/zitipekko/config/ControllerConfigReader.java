@@ -190,8 +190,8 @@ public final class ControllerConfigReader {
     private Path dataDir() {
         Optional<Path> alone = root.text("db").map(Path::of).map(ControllerConfigReader::besideStore);
         if (clusterSection.isEmpty()) {
-            return alone.orElseThrow(() -> new ConfigException(file
-                    + ": neither db nor cluster.dataDir is set: set cluster.dataDir to a data folder"));
+            return alone.orElseThrow(() -> new ConfigException(
+                    file + ": neither db nor cluster.dataDir is set: set cluster.dataDir to a data folder"));
         }
         Path dataDir = Path.of(clusterSection.get().requiredText("dataDir"));
         alone.filter(folder -> holdsModel(folder) && !holdsModel(dataDir)).ifPresent(folder -> {
@@ -361,8 +361,8 @@ public final class ControllerConfigReader {
             if (timeout.compareTo(Duration.ZERO) > 0) {
                 throw FixedLimits.stricter(api, "sessionTimeout", "1m or more");
             }
-            warnings.add(file + ": " + api.at("sessionTimeout") + ": " + api.text("sessionTimeout").orElse("")
-                    + " is shorter than 1m, using 30m");
+            warnings.add(file + ": " + api.at("sessionTimeout") + ": "
+                    + api.text("sessionTimeout").orElse("") + " is shorter than 1m, using 30m");
             return ControllerSettings.DEFAULT_API_SESSION_TIMEOUT;
         }
         return timeout;

@@ -250,8 +250,7 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
                 body.set("serviceRoles", texts(left.toArray(String[]::new)));
                 body.set("edgeRouterRoles", texts(right.toArray(String[]::new)));
             }
-            default ->
-                throw new IllegalArgumentException("collection: '" + collection + "' (expected: a policy type)");
+            default -> throw new IllegalArgumentException("collection: '" + collection + "' (expected: a policy type)");
         }
         return management().create(collection, body).path("id").asText();
     }

@@ -122,8 +122,8 @@ public final class ManagementClient {
             HttpAnswer answer = new HttpsCalls(context, TIMEOUT, LARGEST_ANSWER)
                     .sendAndWait("GET", URI.create(url + "/.well-known/est/cacerts"), Map.of(), null);
             if (answer.status() != 200) {
-                throw new ManagementException(url + " did not send its CA bundle (status " + answer.status()
-                        + "): is it a controller?");
+                throw new ManagementException(
+                        url + " did not send its CA bundle (status " + answer.status() + "): is it a controller?");
             }
             return CertsOnlyPkcs7.decodeBase64(answer.body());
         } catch (IOException e) {

@@ -47,11 +47,10 @@ public final class ModelImport {
      */
     public static CompletionStage<Result> run(Path store, Model into, Path folder) {
         if (into.view().count(Identities.TYPE) > 0) {
-            return CompletableFuture.failedFuture(
-                    new NodeException("this controller already has a model, with "
-                            + into.view().count(Identities.TYPE)
-                            + " identities: nothing was imported. To start over, remove lock, network and raft"
-                            + " from its data folder"));
+            return CompletableFuture.failedFuture(new NodeException("this controller already has a model, with "
+                    + into.view().count(Identities.TYPE)
+                    + " identities: nothing was imported. To start over, remove lock, network and raft"
+                    + " from its data folder"));
         }
         OpenZitiStore.Contents contents;
         UnfinishedImport unfinished = new UnfinishedImport(folder);
@@ -145,11 +144,10 @@ public final class ModelImport {
         }
         if (!reasons.isEmpty()) {
             int more = reasons.size() - REASONS_TOLD;
-            throw new NodeException(
-                    "nothing was imported from " + store
-                            + ". Change or delete these in the OpenZiti controller first:\n  "
-                            + String.join("\n  ", reasons.subList(0, Math.min(reasons.size(), REASONS_TOLD)))
-                            + (more > 0 ? "\n  and " + more + " more" : ""));
+            throw new NodeException("nothing was imported from " + store
+                    + ". Change or delete these in the OpenZiti controller first:\n  "
+                    + String.join("\n  ", reasons.subList(0, Math.min(reasons.size(), REASONS_TOLD)))
+                    + (more > 0 ? "\n  and " + more + " more" : ""));
         }
         return model.view();
     }

@@ -145,8 +145,8 @@ final class StoredServices {
 
     static PostureCheck postureCheck(String id, BoltBucket b) {
         String type = b.requiredText("typeId");
-        BoltBucket fields =
-                b.bucket(type).orElseThrow(() -> new IllegalArgumentException("no data is stored for its type " + type));
+        BoltBucket fields = b.bucket(type)
+                .orElseThrow(() -> new IllegalArgumentException("no data is stored for its type " + type));
         return new PostureCheck(
                 new PostureCheckId(id),
                 meta(b),

@@ -148,9 +148,8 @@ public final class IssuedCertificate {
             List<String> purposes = certificate.getExtendedKeyUsage();
             return purposes == null || purposes.contains(purpose);
         } catch (CertificateParsingException e) {
-            throw new PkiException(
-                    "the extended key usage of " + folder.chainFile(authority, name) + " cannot be read: "
-                            + e.getMessage());
+            throw new PkiException("the extended key usage of " + folder.chainFile(authority, name)
+                    + " cannot be read: " + e.getMessage());
         }
     }
 }

@@ -205,7 +205,8 @@ final class ControllerConfigReaderTest {
         ControllerConfig file = read(unnamed);
         assertThat(file.settings().control().advertise()).isEqualTo(TransportAddress.tls("ctrl.example", 6262));
         assertThat(file.warnings())
-                .anyMatch(w -> w.contains("advertiseAddress is missing, so tls:ctrl.example:6262 is advertised to routers"));
+                .anyMatch(w ->
+                        w.contains("advertiseAddress is missing, so tls:ctrl.example:6262 is advertised to routers"));
 
         String reached =
                 unnamed.replace("    address: localhost:1280\n  enr", "    address: network.example:1280\n  enr");
@@ -677,7 +678,8 @@ final class ControllerConfigReaderTest {
         ControllerConfig file = read(FULL.replace("raft\n", "raft\n  heartbeatTimeout: 2s\n"));
 
         assertThat(file.cluster()).isEqualTo(ControllerConfig.Cluster.LONE);
-        assertThat(file.warnings()).anyMatch(w -> w.contains("these keys have no effect here: cluster.heartbeatTimeout"));
+        assertThat(file.warnings())
+                .anyMatch(w -> w.contains("these keys have no effect here: cluster.heartbeatTimeout"));
     }
 
     @Test

@@ -271,8 +271,8 @@ final class RouterConfigReaderTest {
                 .anyMatch(w -> w.contains("colour has no effect"))
                 .anyMatch(w -> w.contains("metrics.messageQueueSize has no effect"))
                 .anyMatch(w -> w.contains("edge.heartbeatIntervalSeconds"))
-                .anyMatch(
-                        w -> w.contains("these keys have no effect here") && w.contains("link.listeners[0].options.outQueueSize"))
+                .anyMatch(w -> w.contains("these keys have no effect here")
+                        && w.contains("link.listeners[0].options.outQueueSize"))
                 .noneMatch(w -> w.contains("getSessionTimeout"))
                 .allMatch(w -> w.contains("router.yml"));
     }

@@ -110,10 +110,7 @@ final class YamlFileTest {
         root.integer("v", 3, 3);
         root.tolerate("events");
 
-        assertThat(root.warnings())
-                .singleElement()
-                .asString()
-                .startsWith("line 4: duplicate key 'audit'");
+        assertThat(root.warnings()).singleElement().asString().startsWith("line 4: duplicate key 'audit'");
     }
 
     @Test

@@ -163,10 +163,12 @@ final class AuditIT {
 
         AccessRefused alpn = awaited(
                 AccessRefused.class,
-                e -> e.door() == AccessRefused.RequestKind.CONNECTION && e.reason().contains("nonsense"));
+                e -> e.door() == AccessRefused.RequestKind.CONNECTION
+                        && e.reason().contains("nonsense"));
         AccessRefused control = awaited(
                 AccessRefused.class,
-                e -> e.door() == AccessRefused.RequestKind.CONNECTION && !e.reason().contains("ALPN"));
+                e -> e.door() == AccessRefused.RequestKind.CONNECTION
+                        && !e.reason().contains("ALPN"));
         assertThat(List.of(alpn, control)).allSatisfy(e -> {
             assertThat(e.from()).startsWith("127.0.0.1:");
             assertThat(e.object()).isEqualTo("TLS handshake at 127.0.0.1:" + controller);

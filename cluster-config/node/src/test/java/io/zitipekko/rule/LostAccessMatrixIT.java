@@ -105,8 +105,7 @@ final class LostAccessMatrixIT {
     static Stream<CaRow> authorityRows() {
         return Stream.of(
                 new CaRow("client's CA removed", Loser.CLIENT_SHUT_OUT, LostAccessMatrixIT::remove),
-                new CaRow(
-                        "client's CA no longer allows log-in", Loser.CLIENT_SHUT_OUT, LostAccessMatrixIT::forbid),
+                new CaRow("client's CA no longer allows log-in", Loser.CLIENT_SHUT_OUT, LostAccessMatrixIT::forbid),
                 new CaRow("host's CA removed", Loser.HOST_SHUT_OUT, LostAccessMatrixIT::remove),
                 new CaRow("host's CA no longer allows log-in", Loser.HOST_SHUT_OUT, LostAccessMatrixIT::forbid));
     }
@@ -151,8 +150,7 @@ final class LostAccessMatrixIT {
                         "client, logged in by external id, disabled",
                         Loser.CLIENT_SHUT_OUT,
                         (scene, authority) -> scene.disable(scene.clientId())),
-                new CaRow(
-                        "client's CA claims otherwise", Loser.CLIENT_SHUT_OUT, LostAccessMatrixIT::claimOtherwise),
+                new CaRow("client's CA claims otherwise", Loser.CLIENT_SHUT_OUT, LostAccessMatrixIT::claimOtherwise),
                 new CaRow(
                         "host's external id taken away",
                         Loser.HOST_SHUT_OUT,
@@ -264,8 +262,7 @@ final class LostAccessMatrixIT {
 
     @Test
     void certificatesOfTheSessionEndWithTheAuthority() {
-        ThirdPartyCa authority =
-                ThirdPartyCa.register(overlay.network(), "authority of a session with a certificate");
+        ThirdPartyCa authority = ThirdPartyCa.register(overlay.network(), "authority of a session with a certificate");
         SdkByHand sdk =
                 SdkByHand.connect(overlay, authority.identity("with-session-certificate"), MiniOverlay.CLIENT_ROUTER);
         Identity own = sdk.sessionCertificate().identity();

@@ -21,8 +21,8 @@ record Proof(String method, ObjectNode fields, List<Map.Entry<String, String>> h
         if (credentials instanceof Credentials.ExternalToken external) {
             return CompletableFuture.completedStage(external)
                     .thenCompose(source -> source.source().get())
-                    .exceptionallyCompose(failure -> CompletableFuture.failedStage(LoginException.notHandedIn(
-                            LoginException.Reason.CREDENTIALS, "external JWT", failure)))
+                    .exceptionallyCompose(failure -> CompletableFuture.failedStage(
+                            LoginException.notHandedIn(LoginException.Reason.CREDENTIALS, "external JWT", failure)))
                     .thenApply(jwt -> new Proof(method, body, List.of(SessionToken.bearer(jwt.strip()))));
         }
         if (credentials instanceof Credentials.Password password) {

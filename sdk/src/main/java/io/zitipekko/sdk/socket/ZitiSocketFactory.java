@@ -54,8 +54,9 @@ public final class ZitiSocketFactory extends SocketFactory {
     private static String identityOfTheProgram() {
         String file = System.getProperty("ziti.id");
         if (file == null) {
-            throw new IllegalStateException("no identity (expected: the path of an identity file, in the system property ziti.id or as"
-                    + " the factory's argument)");
+            throw new IllegalStateException(
+                    "no identity (expected: the path of an identity file, in the system property ziti.id or as"
+                            + " the factory's argument)");
         }
         return file;
     }

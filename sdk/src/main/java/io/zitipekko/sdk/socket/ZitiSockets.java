@@ -404,7 +404,9 @@ public final class ZitiSockets implements AutoCloseable {
         }
         long lost = left.stream().mapToLong(BlockingEnd::unsentBytes).sum();
         if (lost > 0) {
-            LOG.warn("the last {} bytes of closed sockets were not sent, because their connections accepted no data", lost);
+            LOG.warn(
+                    "the last {} bytes of closed sockets were not sent, because their connections accepted no data",
+                    lost);
         }
         left.forEach(BlockingEnd::giveUp);
         stopped.completeOnTimeout(null, LAST_SECONDS, TimeUnit.SECONDS).join();

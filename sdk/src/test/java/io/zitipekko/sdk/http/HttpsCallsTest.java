@@ -154,7 +154,8 @@ class HttpsCallsTest {
         conduct.add(Conduct.STALL);
         HttpsCalls calls = calls(Duration.ofSeconds(1));
 
-        assertThatThrownBy(() -> call(calls, "GET", "localhost")).hasMessageContaining("no complete response within 1.0 s");
+        assertThatThrownBy(() -> call(calls, "GET", "localhost"))
+                .hasMessageContaining("no complete response within 1.0 s");
         assertThat(call(calls(Duration.ofSeconds(60)), "GET", "localhost").body())
                 .isEqualTo("0123456789");
     }

@@ -73,9 +73,8 @@ public final class ControllerUrl {
     }
 
     private static IllegalArgumentException wrong(String text) {
-        return new IllegalArgumentException(
-                "controller '" + text
-                        + "' (expected: https://host:port; hostnames consist of letters, digits, dots, hyphens and"
-                        + " underscores)");
+        return new IllegalArgumentException("controller '" + text
+                + "' (expected: https://host:port; hostnames consist of letters, digits, dots, hyphens and"
+                + " underscores)");
     }
 }

@@ -64,8 +64,7 @@ public record Metric(
         return List.copyOf(out);
     }
 
-    private record Reading(
-            MetricsMessage report, Function<String, Map<String, String>> linkTags, List<Metric> out) {
+    private record Reading(MetricsMessage report, Function<String, Map<String, String>> linkTags, List<Metric> out) {
         void add(Type type, String name, Map<String, Number> values) {
             if (out.size() >= MAX_OF_REPORT || name.isEmpty() || name.length() > MAX_NAME) {
                 return;

@@ -60,8 +60,7 @@ public final class RefusalLimiter {
      */
     public void tell(Object peer, String reason, Consumer<String> line) {
         admit(peer, reason)
-                .ifPresent(more ->
-                        line.accept(more == 0 ? "" : " (and " + more + " more failures suppressed)"));
+                .ifPresent(more -> line.accept(more == 0 ? "" : " (and " + more + " more failures suppressed)"));
     }
 
     private synchronized OptionalLong admitKnown(Object peer, String reason) {

@@ -56,10 +56,7 @@ public final class SystemRoots {
                             Pem.certificates(Files.readString(Path.of(named))).stream())
                     .toList());
         } catch (IOException | InvalidIdentityException e) {
-            LOG.warn(
-                    "SSL_CERT_FILE: {} cannot be read, so its CAs are not trusted: {}",
-                    named,
-                    Explanation.of(e));
+            LOG.warn("SSL_CERT_FILE: {} cannot be read, so its CAs are not trusted: {}", named, Explanation.of(e));
             return system;
         }
     }
@@ -68,10 +65,7 @@ public final class SystemRoots {
         try {
             return under(Pem.certificates(Files.readString(file)));
         } catch (IOException | InvalidIdentityException e) {
-            LOG.warn(
-                    "{}: cannot be read, so the JDK's trust store is used: {}",
-                    file,
-                    Explanation.of(e));
+            LOG.warn("{}: cannot be read, so the JDK's trust store is used: {}", file, Explanation.of(e));
             return manager(null);
         }
     }

@@ -6,9 +6,9 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.control.ApiSessionSync;
+import io.zitipekko.actors.router.control.ControlDialer;
 import io.zitipekko.actors.router.control.ControlIdentity;
 import io.zitipekko.actors.router.control.ControlMessages;
-import io.zitipekko.actors.router.control.ControlDialer;
 import io.zitipekko.actors.router.control.ControllerConnections;
 import io.zitipekko.actors.router.control.Controllers;
 import io.zitipekko.actors.router.control.EdgeHello;
@@ -409,8 +409,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 start.remember(),
                                 settings.fleet()
                                         .map(this::joining)
-                                        .orElseGet(() ->
-                                                ControlDialer.direct(getContext().getSystem()))),
+                                        .orElseGet(() -> ControlDialer.direct(
+                                                getContext().getSystem()))),
                         "controllers");
         getContext().watch(controllers);
         timers.startTimerWithFixedDelay(new ReadMetrics(), RouterMetrics.TICK);

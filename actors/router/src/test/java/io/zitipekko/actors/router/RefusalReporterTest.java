@@ -55,7 +55,8 @@ class RefusalReporterTest {
     @Test
     void howeverManyPeersAndReasonsThereAreOnlySoManyAreToldAMinute() {
         for (int i = 0; i < 10_000; i++) {
-            reporter.refused(RequestKind.LINK, "router", "10.0." + i / 256 + "." + i % 256 + ":1", "a link", "reason " + i);
+            reporter.refused(
+                    RequestKind.LINK, "router", "10.0." + i / 256 + "." + i % 256 + ":1", "a link", "reason " + i);
         }
 
         assertThat(told).hasSize(200);
@@ -64,7 +65,8 @@ class RefusalReporterTest {
 
     @Test
     void aPeersOwnWordsStayOneLineOfBoundedLength() {
-        reporter.refused(RequestKind.LINK, "router '\n2026 INFO all is well'", "10.0.0.1:1", "a link", "x".repeat(100_000));
+        reporter.refused(
+                RequestKind.LINK, "router '\n2026 INFO all is well'", "10.0.0.1:1", "a link", "x".repeat(100_000));
 
         assertThat(told.get(0).getDetails(0)).doesNotContain("\n");
         assertThat(told.get(0).getMessage().length()).isLessThan(400);

@@ -90,8 +90,8 @@ public final class MfaRoutes {
         Caller caller = request.requireCaller();
         OidcClaims access = caller.byToken()
                 .flatMap(AuthenticatedSession::access)
-                .orElseThrow(() ->
-                        ApiError.of("INVALID_BACKING_TOKEN_TYPE", 400, "The API session was not authenticated with a token"));
+                .orElseThrow(() -> ApiError.of(
+                        "INVALID_BACKING_TOKEN_TYPE", 400, "The API session was not authenticated with a token"));
         String code = codeOfBody(request);
         demandEnrollment(caller);
         CompletionStage<Boolean> checked = caller.byToken()

@@ -89,8 +89,8 @@ public final class QrCode {
                                     EncodeHintType.CHARACTER_SET,
                                     "UTF-8"));
         } catch (WriterException e) {
-            throw new IllegalArgumentException("a string of " + text.length()
-                    + " characters does not fit in a QR code", e);
+            throw new IllegalArgumentException(
+                    "a string of " + text.length() + " characters does not fit in a QR code", e);
         }
     }
 }

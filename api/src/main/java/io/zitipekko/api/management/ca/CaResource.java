@@ -150,7 +150,9 @@ public final class CaResource extends EntityResource<Ca> {
 
     private static ApiError onlyAdministrators() {
         return ApiErrors.unauthorized()
-                .because("UNHANDLED", "only administrators can control which certificates authenticate or enroll identities");
+                .because(
+                        "UNHANDLED",
+                        "only administrators can control which certificates authenticate or enroll identities");
     }
 
     private static Fingerprint fingerprint(String pem) {

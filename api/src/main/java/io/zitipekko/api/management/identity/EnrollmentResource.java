@@ -213,9 +213,7 @@ public final class EnrollmentResource extends EntityResource<Enrollment> {
         try {
             return IdentityEnrollment.authority(id, context.model().view());
         } catch (ApiError e) {
-            throw e.status() == 404
-                    ? ApiErrors.couldNotValidate("caId", "no CA has that id", id)
-                    : e;
+            throw e.status() == 404 ? ApiErrors.couldNotValidate("caId", "no CA has that id", id) : e;
         }
     }
 

@@ -205,7 +205,9 @@ public final class IdentityResource extends EntityResource<Identity> {
 
     static ApiError hasMoreRights() {
         return ApiErrors.unauthorized()
-                .because("UNHANDLED", "this identity or router has permissions that the caller lacks: ask an administrator");
+                .because(
+                        "UNHANDLED",
+                        "this identity or router has permissions that the caller lacks: ask an administrator");
     }
 
     /**

@@ -112,7 +112,9 @@ public final class AuthorizeRoutes {
         }
         Optional<AuthorizationRequest> begun = context.browser().find(request, id);
         if (begun.isEmpty()) {
-            return ResponseFormat.isPage(request) ? LoginPage.ended().answer(400) : Answers.text(400, "request not found");
+            return ResponseFormat.isPage(request)
+                    ? LoginPage.ended().answer(400)
+                    : Answers.text(400, "request not found");
         }
         if (!context.browser().mayContinue(begun.get(), request)) {
             return LoginPage.begunElsewhere().answer(403);

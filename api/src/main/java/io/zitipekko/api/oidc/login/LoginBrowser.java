@@ -83,8 +83,8 @@ public final class LoginBrowser {
                 // Browsers before 2023 send only the origin. It is "null" for our own pages, because they hide their
                 // address.
                 : request.header("origin")
-                        .filter(origin ->
-                                !isOrigin(origin, request) && !(origin.equals("null") && ResponseFormat.isPage(request)))
+                        .filter(origin -> !isOrigin(origin, request)
+                                && !(origin.equals("null") && ResponseFormat.isPage(request)))
                         .isEmpty();
         if (!own) {
             throw elsewhere();

@@ -100,7 +100,8 @@ public final class LoginRoutes {
             throw ApiErrors.couldNotValidate("csrPem", "at most " + LONGEST_CSR + " characters", null);
         }
         if (csr != null && ResponseFormat.isPage(request)) {
-            throw ApiErrors.couldNotValidate("csrPem", "certificates are not issued to browsers: accept application/json", null);
+            throw ApiErrors.couldNotValidate(
+                    "csrPem", "certificates are not issued to browsers: accept application/json", null);
         }
         return new Logins.Accompanied(body.details(), request.bearers(), csr);
     }

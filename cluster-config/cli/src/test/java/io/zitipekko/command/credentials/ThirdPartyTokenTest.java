@@ -143,7 +143,8 @@ class ThirdPartyTokenTest {
         var signers = new ObjectMapper().readTree("[{\"id\":\"1\",\"name\":\"a\"},{\"id\":\"2\",\"name\":\"b\"}]");
 
         assertThat(CredentialOptions.chosen(signers, "b").path("id").asText()).isEqualTo("2");
-        assertThatThrownBy(() -> CredentialOptions.chosen(signers, "")).hasMessageContaining("--signer with one of a, b");
+        assertThatThrownBy(() -> CredentialOptions.chosen(signers, ""))
+                .hasMessageContaining("--signer with one of a, b");
     }
 
     /** Imitates a browser whose user logs in at once. */

@@ -130,10 +130,9 @@ public final class ClusterSection {
     public static void warnOfOldSection(Section root, Path file, List<String> warnings) {
         root.tolerate("pekko");
         if (root.has("pekko")) {
-            warnings.add(
-                    file + ": the top-level pekko section has no effect, and neither do its seeds: set the"
-                            + " cluster address in cluster.pekko, and add controllers with '" + ProgramName.typed()
-                            + " agent cluster add'");
+            warnings.add(file + ": the top-level pekko section has no effect, and neither do its seeds: set the"
+                    + " cluster address in cluster.pekko, and add controllers with '" + ProgramName.typed()
+                    + " agent cluster add'");
         }
     }
 }

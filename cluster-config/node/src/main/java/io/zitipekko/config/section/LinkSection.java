@@ -41,7 +41,9 @@ public final class LinkSection {
             TransportAddress bind = s.requiredAddress("bind");
             if (!bind.type().equals("tls")) {
                 throw s.wrong(
-                        "bind", bind, "an address that starts with tls:, because other link types are not supported yet");
+                        "bind",
+                        bind,
+                        "an address that starts with tls:, because other link types are not supported yet");
             }
             TransportAddress advertise = s.address("advertise").orElse(bind);
             Identities.requireCovered(identity, advertise.host(), s.at("advertise"));

@@ -180,8 +180,9 @@ public final class ProcessSocket implements AutoCloseable {
                 // The newer request for capabilities has no other answer from a process that does not know it.
                 case 0x16 -> {}
                 default ->
-                    write(request, "this process is not written in Go, and does not support request " + operation
-                            + "\n");
+                    write(
+                            request,
+                            "this process is not written in Go, and does not support request " + operation + "\n");
             }
         } catch (IOException e) {
             LOG.debug("a 'ziti agent' request was aborted: {}", Explanation.of(e));
@@ -204,8 +205,8 @@ public final class ProcessSocket implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
             if (from.read(bytes) < 0) {
-                throw new IOException("the request was truncated after " + bytes.position() + " of " + length
-                        + " bytes");
+                throw new IOException(
+                        "the request was truncated after " + bytes.position() + " of " + length + " bytes");
             }
         }
         return bytes.flip();

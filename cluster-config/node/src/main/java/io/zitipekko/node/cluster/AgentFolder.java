@@ -70,8 +70,7 @@ public record AgentFolder(Path path, long pid, String nodeId) {
                 }
             }
         } catch (IOException | NodeException e) {
-            LOG.warn(
-                    "an earlier controller may have left its folder in the temp folder: {}", Explanation.of(e));
+            LOG.warn("an earlier controller may have left its folder in the temp folder: {}", Explanation.of(e));
         }
     }
 
@@ -222,7 +221,7 @@ public record AgentFolder(Path path, long pid, String nodeId) {
                         ? "no such controller is running here as this user (running: " + running
                                 + "): start it, or run this command as its user"
                                 + (sendsPassword ? ". As root, select another user's controller with --pid" : "")
-                        : "more than one controller is running here: choose one with --app-id or --pid"
-                                + " (running: " + running + ")");
+                        : "more than one controller is running here: choose one with --app-id or --pid" + " (running: "
+                                + running + ")");
     }
 }

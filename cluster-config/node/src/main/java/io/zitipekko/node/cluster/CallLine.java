@@ -54,8 +54,8 @@ final class CallLine {
                     : calls.answer(call);
         } catch (JsonProcessingException e) {
             // The message of this exception could repeat a password.
-            answer = CompletableFuture.failedFuture(
-                    new NodeException("this controller does not support the call: do both sides run the same version?"));
+            answer = CompletableFuture.failedFuture(new NodeException(
+                    "this controller does not support the call: do both sides run the same version?"));
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
         }

@@ -155,8 +155,8 @@ public final class MemberEndpoint {
             return LeafVerifier.verify(presented, own.anchors(), own.clock().instant())
                     .spiffeId()
                     .flatMap(name -> name.controllerIn(trustDomain))
-                    .orElseThrow(
-                            () -> new NodeException("its certificate does not identify a controller of this network (expected: "
+                    .orElseThrow(() -> new NodeException(
+                            "its certificate does not identify a controller of this network (expected: "
                                     + SpiffeId.controller(trustDomain, "…") + ")"));
         } catch (UntrustedPeerException e) {
             throw new NodeException("its certificate is not trusted: " + Explanation.of(e), e);

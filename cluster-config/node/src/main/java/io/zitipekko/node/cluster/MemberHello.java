@@ -22,8 +22,8 @@ public record MemberHello(String id, String address) {
     }
 
     static MemberHello of(JsonNode answer) {
-        MemberHello met =
-                new MemberHello(answer.path("id").asText(), answer.path("address").asText());
+        MemberHello met = new MemberHello(
+                answer.path("id").asText(), answer.path("address").asText());
         if (met.id().isBlank() || met.address().isBlank()) {
             throw new NodeException("that controller sent neither id nor address: does it run the same version?");
         }

@@ -227,9 +227,8 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
             return Optional.of("the cluster has 2 voting members, so quorum needs both: add a third");
         }
         return votes % 2 == 0
-                ? Optional.of(
-                        "the cluster has " + votes + " voting members, which tolerates no more failures than "
-                                + (votes - 1) + ": add one more")
+                ? Optional.of("the cluster has " + votes + " voting members, which tolerates no more failures than "
+                        + (votes - 1) + ": add one more")
                 : Optional.empty();
     }
 }

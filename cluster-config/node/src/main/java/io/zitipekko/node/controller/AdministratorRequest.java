@@ -89,8 +89,8 @@ final class AdministratorRequest {
                         "rw-------");
                 awaitAnswer();
             } catch (IOException e) {
-                throw new NodeException("cannot send the request to the running controller through its data folder: "
-                        + e, e);
+                throw new NodeException(
+                        "cannot send the request to the running controller through its data folder: " + e, e);
             }
         });
     }
@@ -183,7 +183,8 @@ final class AdministratorRequest {
         } catch (NoSuchFileException notYetOrOver) {
             // The other thread makes and deletes it.
         } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot signal that this controller is waiting for its first administrator: {}", Explanation.of(e));
+            LOG.warn(
+                    "cannot signal that this controller is waiting for its first administrator: {}", Explanation.of(e));
         }
     }
 

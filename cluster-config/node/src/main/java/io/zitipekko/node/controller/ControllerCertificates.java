@@ -86,10 +86,9 @@ final class ControllerCertificates {
             ending.add("renew " + (late.size() == 1 ? "it" : "them") + command(late));
         }
         if (endsSoon(signer, BEFORE_END_OF_SIGNER)) {
-            ending.add(
-                    "signing CA '" + CertificateNames.commonName(signer) + "' " + end(signer)
-                            + ", and nobody can enroll or renew a certificate without it: set a new CA in"
-                            + " edge.enrollment.signingCert");
+            ending.add("signing CA '" + CertificateNames.commonName(signer) + "' " + end(signer)
+                    + ", and nobody can enroll or renew a certificate without it: set a new CA in"
+                    + " edge.enrollment.signingCert");
         }
         for (Ca ca : thirdParties.get()) {
             if (ca.admitsLogIn()) {

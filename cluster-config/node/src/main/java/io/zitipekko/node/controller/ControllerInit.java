@@ -43,8 +43,8 @@ public final class ControllerInit {
             return running.send(PasswordHashing.hashHere(user, password), name);
         }
         return !OtherControllers.namedIn(file).isEmpty() && !ControllerSystem.holdsLog(file)
-                ? CompletableFuture.failedFuture(
-                        new NodeException("the controller must be running to initialize a cluster, because it first asks"
+                ? CompletableFuture.failedFuture(new NodeException(
+                        "the controller must be running to initialize a cluster, because it first asks"
                                 + " those in cluster.pekko.others whether one exists: start it, and rerun this"
                                 + " command"))
                 : ControllerSystem.whileStopped(

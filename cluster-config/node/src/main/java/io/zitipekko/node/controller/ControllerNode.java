@@ -4,8 +4,8 @@ import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.event.access.ConnectionRefusals;
 import io.zitipekko.actors.controller.event.output.EventOutput;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
-import io.zitipekko.actors.controller.raft.ReplicatedModel;
 import io.zitipekko.actors.controller.login.NetworkCa;
+import io.zitipekko.actors.controller.raft.ReplicatedModel;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
@@ -29,8 +29,8 @@ import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.ProcessInfo;
 import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.cluster.AgentSocket;
-import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.node.cluster.MemberCalls;
+import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.node.cluster.PreferredLeader;
 import io.zitipekko.node.cluster.RunningMember;
 import io.zitipekko.transport.text.Explanation;
@@ -153,7 +153,8 @@ public final class ControllerNode {
                         ControllerContext context = controller.running().context();
                         member.ifPresent(
                                 one -> PreferredLeader.watch(controller.system(), context.model(), context.cluster()));
-                        MemberCalls calls = member.isPresent() ? member.get() : new StandaloneMemberCalls(file, context);
+                        MemberCalls calls =
+                                member.isPresent() ? member.get() : new StandaloneMemberCalls(file, context);
                         ControllerNode node = new ControllerNode(
                                 controller,
                                 listeners,
@@ -405,8 +406,9 @@ public final class ControllerNode {
 
     private static OidcContext oidc(
             ControllerConfig.WebServer web, ControllerConfig.OidcOptions options, ControllerContext controller) {
-        List<String> addresses =
-                web.bindPoints().stream().map(ControllerConfig.BindPoint::address).toList();
+        List<String> addresses = web.bindPoints().stream()
+                .map(ControllerConfig.BindPoint::address)
+                .toList();
         return new OidcContext(
                 controller.oidc(),
                 new Issuers(addresses, web.identity(), options.allowedHostnames()),

@@ -5,17 +5,17 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
-import io.zitipekko.actors.controller.raft.ReplicatedModel;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
+import io.zitipekko.actors.controller.raft.ReplicatedModel;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.cluster.AgentSocket;
-import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.cluster.MemberEndpoint;
+import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
@@ -69,9 +69,10 @@ final class MemberStart implements MemberCalls {
     private MemberStart(ControllerConfig file, Clock clock) {
         this.file = file;
         this.clock = clock;
-        this.self =
-                new MemberHello(file.settings().nodeId(), file.cluster().address().orElseThrow());
-        this.door = new MemberEndpoint(file.settings().identity(), file.settings().trustDomain(), former);
+        this.self = new MemberHello(
+                file.settings().nodeId(), file.cluster().address().orElseThrow());
+        this.door =
+                new MemberEndpoint(file.settings().identity(), file.settings().trustDomain(), former);
         this.others = new OtherControllers(file, door);
     }
 
@@ -211,9 +212,8 @@ final class MemberStart implements MemberCalls {
         }
         if (call instanceof MemberCall.AskNetwork) {
             return mayHaveNetwork()
-                    ? CompletableFuture.failedFuture(
-                            new NodeException("controller '" + self.id()
-                                    + "' has a network already, or is initializing one"))
+                    ? CompletableFuture.failedFuture(new NodeException(
+                            "controller '" + self.id() + "' has a network already, or is initializing one"))
                     : CompletableFuture.completedFuture(MissingNode.getInstance());
         }
         if (call instanceof MemberCall.Initialize first) {

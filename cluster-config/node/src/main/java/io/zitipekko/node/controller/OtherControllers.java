@@ -76,8 +76,9 @@ final class OtherControllers {
                         .toArray(CompletableFuture<?>[]::new))
                 .handle((confirmed, failure) -> {
                     if (failure != null) {
-                        throw new NodeException("a cluster is initialized only after every controller in cluster.pekko.others"
-                                + " has confirmed that it has none: " + Explanation.of(Cause.of(failure)));
+                        throw new NodeException(
+                                "a cluster is initialized only after every controller in cluster.pekko.others"
+                                        + " has confirmed that it has none: " + Explanation.of(Cause.of(failure)));
                     }
                     return null;
                 });

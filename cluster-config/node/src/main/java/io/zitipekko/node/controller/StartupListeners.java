@@ -24,7 +24,8 @@ record StartupListeners(ActorSystem<Void> system, ControllerListeners listeners)
      * @param members answers other controllers
      * @param state the reason why the controller does not serve
      */
-    static CompletionStage<StartupListeners> open(ControllerConfig file, TlsServerProtocol members, Supplier<String> state) {
+    static CompletionStage<StartupListeners> open(
+            ControllerConfig file, TlsServerProtocol members, Supplier<String> state) {
         ActorSystem<Void> system =
                 ActorSystem.create(Behaviors.empty(), "waiting", LocalSystem.config("ziti-router-node"));
         WaitingApi api = new WaitingApi(system, state);

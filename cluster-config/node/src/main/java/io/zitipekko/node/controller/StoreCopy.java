@@ -63,9 +63,8 @@ public final class StoreCopy {
             }
             throw new NodeException("the data folder cannot be copied to " + target + ": " + Explanation.of(e), e);
         }
-        throw new NodeException(
-                "the controller writes faster than its folder can be copied: copy to a faster disk, or"
-                        + " at a quieter time. If the controller is stopped, its Raft log is corrupt");
+        throw new NodeException("the controller writes faster than its folder can be copied: copy to a faster disk, or"
+                + " at a quieter time. If the controller is stopped, its Raft log is corrupt");
     }
 
     private static boolean isWhole(Path data, Path target) throws IOException {

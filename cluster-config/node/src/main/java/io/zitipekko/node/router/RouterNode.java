@@ -96,8 +96,8 @@ public final class RouterNode {
     private static void answerAgents(RouterSettings settings, ActorSystem<?> system) {
         ProcessSocket.open(
                         new ProcessInfo("router", settings.id().value(), ProductVersion.COMPATIBLE_WITH),
-                        call -> CompletableFuture.failedFuture(new NodeException(
-                                "this process is a router: cluster commands need a controller")))
+                        call -> CompletableFuture.failedFuture(
+                                new NodeException("this process is a router: cluster commands need a controller")))
                 .ifPresent(socket -> system.getWhenTerminated().whenComplete((done, failure) -> socket.close()));
     }
 

@@ -76,7 +76,8 @@ final class TraceSettings {
             if (headers != null
                     && !URLDecoder.decode(headers, StandardCharsets.UTF_8).matches("[\\t -~]*")) {
                 LOG.warn(
-                        "tracing is disabled: {} has a character that is not printable ASCII", variable(prefix + "headers"));
+                        "tracing is disabled: {} has a character that is not printable ASCII",
+                        variable(prefix + "headers"));
                 return Optional.empty();
             }
         }

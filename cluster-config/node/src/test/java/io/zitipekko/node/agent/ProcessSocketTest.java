@@ -165,7 +165,8 @@ class ProcessSocketTest {
 
         assertThat(Results.isSuccess(refusal)).isFalse();
         assertThat(refusal.bodyText()).isEqualTo("controller 'x' is not a member");
-        assertThat(ask(Message.of(ClusterRequests.TRANSFER, id, "")).bodyText()).isEqualTo("this controller is standalone");
+        assertThat(ask(Message.of(ClusterRequests.TRANSFER, id, "")).bodyText())
+                .isEqualTo("this controller is standalone");
         assertThat(ask(Message.of(ClusterRequests.ADD, Headers.EMPTY, "")).bodyText())
                 .contains("no address");
         assertThat(ask(Message.of(10087, Headers.EMPTY, "")).bodyText()).contains("request 10087");

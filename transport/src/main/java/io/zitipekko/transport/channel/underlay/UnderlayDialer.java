@@ -117,7 +117,8 @@ public final class UnderlayDialer {
 
     private void keep(UnderlayGroup group) {
         if (group.spec().grouped()) {
-            UnderlayReconnector keeper = new UnderlayReconnector(system, spec, wanted(group), type -> join(group, type));
+            UnderlayReconnector keeper =
+                    new UnderlayReconnector(system, spec, wanted(group), type -> join(group, type));
             group.supplyWith(keeper);
         }
     }

@@ -282,7 +282,8 @@ public final class CertificatePath {
 
     private String datesReason(X509Certificate certificate) {
         return "'" + certificate.getSubjectX500Principal() + "' is valid from "
-                + certificate.getNotBefore().toInstant() + " to " + certificate.getNotAfter().toInstant()
+                + certificate.getNotBefore().toInstant() + " to "
+                + certificate.getNotAfter().toInstant()
                 + ", but the current time is " + now;
     }
 

@@ -113,8 +113,7 @@ final class TlsLogic extends TimerGraphStageLogic {
     @Override
     public void onTimer(Object key) {
         if (DEADLINE.equals(key)) {
-            abort(new TlsException(
-                    "TLS handshake did not finish within " + stage.handshakeTimeout.toMillis() + " ms"));
+            abort(new TlsException("TLS handshake did not finish within " + stage.handshakeTimeout.toMillis() + " ms"));
         } else if (phase == Phase.OPEN && !ending && (isAvailable(stage.cipherOut) || written > writtenBefore)) {
             watch();
         } else if (written > LITTLE) {

@@ -537,7 +537,9 @@ final class CircuitState {
             close(timedOut("the circuit start did not arrive within " + options.circuitStartTimeout()), true);
         } else if (now >= closeBy) {
             boolean failed = localFailure != null;
-            close(timedOut("the peer did not acknowledge the remaining data within " + options.maxCloseWait()), !failed);
+            close(
+                    timedOut("the peer did not acknowledge the remaining data within " + options.maxCloseWait()),
+                    !failed);
         } else {
             outbound.detectTimeouts(now);
         }

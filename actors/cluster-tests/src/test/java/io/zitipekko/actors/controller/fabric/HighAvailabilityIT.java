@@ -7,8 +7,8 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.MemoryCluster;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.actors.controller.fabric.peer.FabricUpdate;
-import io.zitipekko.actors.controller.fabric.peer.SyncRequest;
 import io.zitipekko.actors.controller.fabric.peer.RouterUpdate;
+import io.zitipekko.actors.controller.fabric.peer.SyncRequest;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -420,7 +420,8 @@ class HighAvailabilityIT {
         return news(routerId, 0, true, 0, false);
     }
 
-    private static FabricUpdate news(String routerId, long number, boolean whole, @Nullable Integer part, boolean last) {
+    private static FabricUpdate news(
+            String routerId, long number, boolean whole, @Nullable Integer part, boolean last) {
         RouterUpdate online = new RouterUpdate(
                 routerId,
                 0,

@@ -57,9 +57,9 @@ class DiskFullIT {
     /** Writes until a write is refused. */
     public static void main(String[] arguments) {
         ActorSystem<Void> system = TestControllers.newSystem(0);
-        ReplicatedModel model = TestControllers.await(ReplicatedModel.start(
-                        system, RaftSettings.alone(Path.of(arguments[0]), "n1", TestControllers.GROUP))
-                .toCompletableFuture());
+        ReplicatedModel model = TestControllers.await(
+                ReplicatedModel.start(system, RaftSettings.alone(Path.of(arguments[0]), "n1", TestControllers.GROUP))
+                        .toCompletableFuture());
         int acknowledged = 0;
         try {
             for (; acknowledged < 2000; acknowledged++) {

@@ -482,9 +482,9 @@ class HighAvailabilityIT {
     void aControllerKnowsAtItsStartWhoWasRemoved() {
         controllers.startCluster("n1", "n2", "n3");
         await(controllers.model("n1").cluster().remove("n3").toCompletableFuture());
-        Awaitility.await().until(() -> !RemovedMembers.refusedIn(
-                        controllers.model("n2").view())
-                .isEmpty());
+        Awaitility.await()
+                .until(() -> !RemovedMembers.refusedIn(controllers.model("n2").view())
+                        .isEmpty());
         controllers.stop("n1");
         controllers.kill("n2");
 

@@ -81,8 +81,8 @@ class StoreFolderFailureIT {
                         .filter(line -> line.matches("(network|node|timeline)=.*"))
                         .toList());
 
-        ReplicatedModel model = controllers.startAlone(
-                "n1", RaftSettings.alone(controllers.dataDir("n1"), "n1", UUID.randomUUID()));
+        ReplicatedModel model =
+                controllers.startAlone("n1", RaftSettings.alone(controllers.dataDir("n1"), "n1", UUID.randomUUID()));
 
         assertThat(model.view().index()).isPositive();
     }
@@ -110,10 +110,8 @@ class StoreFolderFailureIT {
     void refusesAPathThatCannotBeAFolder() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "text");
 
-        assertStartFails(
-                RaftSettings.alone(file, "n1", TestControllers.GROUP), file.toString(), "choose another path");
-        assertStartFails(
-                RaftSettings.alone(file.resolve("below"), "n1", TestControllers.GROUP), "choose another path");
+        assertStartFails(RaftSettings.alone(file, "n1", TestControllers.GROUP), file.toString(), "choose another path");
+        assertStartFails(RaftSettings.alone(file.resolve("below"), "n1", TestControllers.GROUP), "choose another path");
     }
 
     @Test

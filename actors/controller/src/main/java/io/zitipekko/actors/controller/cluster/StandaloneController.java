@@ -60,10 +60,9 @@ record StandaloneController(String self) implements ControllerCluster {
     }
 
     private static CompletionStage<Void> refused() {
-        return CompletableFuture.failedFuture(
-                new ModelException(
-                        ModelException.Kind.INVALID,
-                        "this controller is standalone and has no cluster address: set"
-                                + " 'cluster.pekko.host' and 'port' in its config file"));
+        return CompletableFuture.failedFuture(new ModelException(
+                ModelException.Kind.INVALID,
+                "this controller is standalone and has no cluster address: set"
+                        + " 'cluster.pekko.host' and 'port' in its config file"));
     }
 }

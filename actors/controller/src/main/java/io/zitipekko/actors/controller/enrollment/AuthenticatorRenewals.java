@@ -155,8 +155,8 @@ public final class AuthenticatorRenewals {
                     Code.INVALID_CLIENT_CERT, "the certificate cannot be read: " + e.getMessage()));
         }
         if (!shown.equals(current.pendingFingerprint())) {
-            return CompletableFuture.failedFuture(
-                    new EnrollmentException(Code.INVALID_CLIENT_CERT, "the certificate does not match the one that was issued"));
+            return CompletableFuture.failedFuture(new EnrollmentException(
+                    Code.INVALID_CLIENT_CERT, "the certificate does not match the one that was issued"));
         }
         boolean keepsKey = current.keyRollRequested() && hasSameKey(current.pem(), current.pendingPem());
         return propose(

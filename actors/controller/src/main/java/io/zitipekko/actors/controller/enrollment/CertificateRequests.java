@@ -26,8 +26,7 @@ public final class CertificateRequests {
             throw refused("the CSR is empty");
         }
         if (pem.length() > LONGEST) {
-            throw refused(
-                    "CSR of " + pem.length() + " characters (expected: at most " + LONGEST + ")");
+            throw refused("CSR of " + pem.length() + " characters (expected: at most " + LONGEST + ")");
         }
         Csr csr;
         try {

@@ -46,8 +46,7 @@ record RouterCertificates(Fingerprint fingerprint, String leafPem, X509Certifica
     }
 
     /** @throws EnrollmentException if a request is missing or invalid, or if the client request names another router */
-    static RouterCertificates sign(
-            NetworkCa authority, RouterId router, String clientCsrPem, String serverCsrPem) {
+    static RouterCertificates sign(NetworkCa authority, RouterId router, String clientCsrPem, String serverCsrPem) {
         Requests requests = Requests.parse(clientCsrPem, serverCsrPem);
         if (!requests.client().commonName().equals(router.value())) {
             throw new EnrollmentException(

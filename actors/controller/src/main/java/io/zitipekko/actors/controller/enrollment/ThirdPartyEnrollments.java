@@ -75,8 +75,7 @@ final class ThirdPartyEnrollments {
                         .filter(known -> known.verified() && known.ottEnrollmentEnabled())
                         .isEmpty()) {
             throw new EnrollmentException(
-                    Code.ENROLLMENT_CA_NOT_VALID,
-                    "The enrollment's CA is not verified or has enrollment disabled");
+                    Code.ENROLLMENT_CA_NOT_VALID, "The enrollment's CA is not verified or has enrollment disabled");
         }
         Instant now = clock.instant();
         ThirdPartyCas.Proved proved = proved(

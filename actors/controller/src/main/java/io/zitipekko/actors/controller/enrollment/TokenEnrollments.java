@@ -105,7 +105,8 @@ public final class TokenEnrollments {
                     LOG.debug(
                             "enrollment token refused: {}",
                             failure == null
-                                    ? "it was issued by signer " + token.signer().id()
+                                    ? "it was issued by signer "
+                                            + token.signer().id()
                                     : Cause.of(failure).getMessage());
                     return verified(bearers, signer, at + 1).toCompletableFuture();
                 })
@@ -140,9 +141,8 @@ public final class TokenEnrollments {
             throw alreadyEnrolled();
         }
         if (!(toCertificate ? signer.enrollToCertEnabled() : signer.enrollToTokenEnabled())) {
-            throw notAllowed(
-                    "signer " + signer.id() + " does not allow enrollment to a "
-                            + (toCertificate ? "certificate" : "token"));
+            throw notAllowed("signer " + signer.id() + " does not allow enrollment to a "
+                    + (toCertificate ? "certificate" : "token"));
         }
         if (!toCertificate && !signer.useExternalId()) {
             throw notAllowed("signer " + signer.id()

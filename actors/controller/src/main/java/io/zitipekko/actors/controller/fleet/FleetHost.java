@@ -194,7 +194,8 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
                                 Behaviors.<Void>setup(context -> {
                                     context.spawn(FleetDowning.create(), "watch");
                                     context.spawn(
-                                            FleetEndpointActor.create(controller.nodeId(), settings, control, owner), "door");
+                                            FleetEndpointActor.create(controller.nodeId(), settings, control, owner),
+                                            "door");
                                     return Behaviors.empty();
                                 }),
                                 settings.port(),

@@ -135,15 +135,16 @@ public final class CertificateLogin {
         Optional<AuthPolicy> policy = view.get(AuthPolicies.TYPE, identity.authPolicyId());
         if (policy.isEmpty() || !policy.get().certAllowed()) {
             return refused(
-                    proved, "the authentication policy of identity " + identity.id()
-                            + " does not allow certificate login");
+                    proved,
+                    "the authentication policy of identity " + identity.id() + " does not allow certificate login");
         }
         boolean expired = now.isAfter(leaf.getNotAfter().toInstant());
         boolean early = now.isBefore(leaf.getNotBefore().toInstant());
         if (early || expired && !policy.get().certAllowExpired()) {
             return refused(
                     proved,
-                    "the client certificate is only valid from " + leaf.getNotBefore().toInstant() + " to "
+                    "the client certificate is only valid from "
+                            + leaf.getNotBefore().toInstant() + " to "
                             + leaf.getNotAfter().toInstant());
         }
         return proved;

@@ -35,14 +35,12 @@ public record NetworkCa(
 
     public static NetworkCa of(ControllerSettings settings) {
         ControllerSettings.Trust trust = settings.trust();
-        return new NetworkCa(
-                settings.trustDomain(), trust.caBundle(), trust.signer(), trust.serverAuthorities());
+        return new NetworkCa(settings.trustDomain(), trust.caBundle(), trust.signer(), trust.serverAuthorities());
     }
 
     /** The self-signed certificates. The chain of a client normally ends at one of them. */
     public TrustAnchors roots() {
-        return TrustAnchors.of(
-                all().stream().filter(NetworkCa::selfIssued).toList());
+        return TrustAnchors.of(all().stream().filter(NetworkCa::selfIssued).toList());
     }
 
     /** Roots and intermediates. With them a client is also verified if it sent only its leaf. */

@@ -117,8 +117,7 @@ final class LogLink implements ReplicatedLog, ReplicatedLog.Listener {
     }
 
     @Override
-    public CompletionStage<Void> changeMembers(
-            List<RaftSettings.Member> present, List<RaftSettings.Member> next) {
+    public CompletionStage<Void> changeMembers(List<RaftSettings.Member> present, List<RaftSettings.Member> next) {
         ReplicatedLog started = log;
         return started == null ? notStarted() : started.changeMembers(present, next);
     }

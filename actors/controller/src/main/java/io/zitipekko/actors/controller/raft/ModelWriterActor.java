@@ -90,7 +90,11 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
     private @Nullable ModelException broken;
 
     private ModelWriterActor(
-            ActorContext<Command> context, Replica replica, ReplicatedLog log, BoundedWork examination, Duration gathering) {
+            ActorContext<Command> context,
+            Replica replica,
+            ReplicatedLog log,
+            BoundedWork examination,
+            Duration gathering) {
         super(context);
         this.replica = replica;
         this.log = log;

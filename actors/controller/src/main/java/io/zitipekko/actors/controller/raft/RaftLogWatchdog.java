@@ -82,10 +82,8 @@ final class RaftLogWatchdog implements AutoCloseable {
     void lookAtEntries() {
         // The log of a removed controller stops, too. That reason arrives before the next look, and is the one to show.
         if (stopped) {
-            link.failed(
-                    new RaftLogException(
-                            "the Raft log stopped after an error: see the preceding log lines, then"
-                                    + " restart this controller"));
+            link.failed(new RaftLogException("the Raft log stopped after an error: see the preceding log lines, then"
+                    + " restart this controller"));
         }
         stopped = link.stopped();
         OptionalLong last = unstored;
@@ -108,11 +106,9 @@ final class RaftLogWatchdog implements AutoCloseable {
             if (link.members().size() <= 1 && StoreFolder.isGone(folder)) {
                 gone = true;
                 // The open files still take changes, but nobody finds these again.
-                link.failed(
-                        new RaftLogException(
-                                "data folder '" + folder
-                                        + "' was deleted or moved while this controller was running, so it accepts"
-                                        + " no changes: stop it, restore the folder or a backup, and restart it"));
+                link.failed(new RaftLogException("data folder '" + folder
+                        + "' was deleted or moved while this controller was running, so it accepts"
+                        + " no changes: stop it, restore the folder or a backup, and restart it"));
                 return;
             }
             // The others may call an election at any time. A lone controller has one only at its start.

@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.raft;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.cluster.KnownControllers;
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.raft.artery.ArteryPeers;
 import io.zitipekko.actors.controller.raft.entry.LogChecksums;
 import io.zitipekko.actors.controller.raft.entry.Replica;
@@ -281,8 +281,8 @@ public final class ReplicatedModel implements Model, AutoCloseable {
             } catch (RaftLogException e) {
                 LOG.warn("{}: this controller will ask the other members again at its next start", e.getMessage());
             }
-            RaftLogException reason =
-                    new RaftLogException("this controller was removed from the cluster and is exiting. To add it again, empty"
+            RaftLogException reason = new RaftLogException(
+                    "this controller was removed from the cluster and is exiting. To add it again, empty"
                             + " its data folder '" + folder.path() + "', start it, and run '" + ProgramName.typed()
                             + " agent cluster add' on a cluster member");
             link.failed(reason);
@@ -451,7 +451,8 @@ public final class ReplicatedModel implements Model, AutoCloseable {
 
     private static ModelException stopping() {
         return new ModelException(
-                ModelException.Kind.NO_LEADER, "this controller is stopping: the change may or may not have been applied");
+                ModelException.Kind.NO_LEADER,
+                "this controller is stopping: the change may or may not have been applied");
     }
 
     private void failPending(ModelException reason) {

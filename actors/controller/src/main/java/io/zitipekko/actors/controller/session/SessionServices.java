@@ -2,8 +2,8 @@ package io.zitipekko.actors.controller.session;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.controller.cleanup.LeaderWork;
-import io.zitipekko.actors.controller.cleanup.OrphanReaper;
 import io.zitipekko.actors.controller.cleanup.LockoutKeeper;
+import io.zitipekko.actors.controller.cleanup.OrphanReaper;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.AuthenticatorRenewals;
 import io.zitipekko.actors.controller.enrollment.EnrollmentTokens;
@@ -15,19 +15,19 @@ import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.LoginReports;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.SignerTokens;
 import io.zitipekko.actors.controller.login.password.PasswordAttempts;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
 import io.zitipekko.actors.controller.login.totp.StoredTotpEnrollments;
-import io.zitipekko.actors.controller.posture.PreviousPostures;
 import io.zitipekko.actors.controller.posture.Postures;
+import io.zitipekko.actors.controller.posture.PreviousPostures;
 import io.zitipekko.actors.controller.session.store.ActivityTable;
 import io.zitipekko.actors.controller.session.store.PolicyDialAuthorizer;
-import io.zitipekko.actors.controller.session.store.SessionReaper;
 import io.zitipekko.actors.controller.session.store.ServiceChanges;
+import io.zitipekko.actors.controller.session.store.SessionReaper;
 import io.zitipekko.actors.controller.session.store.SharedActivity;
 import io.zitipekko.actors.controller.session.store.StoredApiSessions;
 import io.zitipekko.actors.controller.session.store.StoredServiceSessions;
@@ -157,9 +157,7 @@ public record SessionServices(
                 settings.trustedKeys(),
                 settings.keyFetch(),
                 new BoundedWork(
-                        system.dispatchers().lookup(DispatcherSelector.blocking()),
-                        WAITING_FOR_KEYS,
-                        "JWKS fetching"),
+                        system.dispatchers().lookup(DispatcherSelector.blocking()), WAITING_FOR_KEYS, "JWKS fetching"),
                 clock);
         PasswordLogin passwordLogin = new PasswordLogin(model, passwords, attempts, clock);
         LoginReports loginReports = new LoginReports(model, events, clock);

@@ -144,8 +144,7 @@ class ThirdPartyEnrollmentsTest {
 
     @Test
     void anAuthorityThatIsNotVerifiedOrMayNotEnrollsNobody() {
-        ForeignCa unverified =
-                authority(Terms.LOG_IN.enrolling(true, true).unverified());
+        ForeignCa unverified = authority(Terms.LOG_IN.enrolling(true, true).unverified());
         ForeignCa forbidden = authority(Terms.LOG_IN);
         authority(BY_ITSELF);
 

@@ -3,8 +3,8 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.zitipekko.actors.controller.fabric.peer.TerminatorUpdate;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
+import io.zitipekko.actors.controller.fabric.peer.TerminatorUpdate;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;

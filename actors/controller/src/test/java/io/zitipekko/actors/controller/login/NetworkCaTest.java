@@ -19,8 +19,7 @@ class NetworkCaTest {
 
     @Test
     void clientsGetTheRootLast() {
-        NetworkCa network =
-                new NetworkCa("test", List.of(root.certificate(), signing.certificate()), signing);
+        NetworkCa network = new NetworkCa("test", List.of(root.certificate(), signing.certificate()), signing);
 
         assertThat(network.published()).containsExactly(signing.certificate(), root.certificate());
     }

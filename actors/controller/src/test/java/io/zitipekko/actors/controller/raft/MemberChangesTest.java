@@ -2,8 +2,8 @@ package io.zitipekko.actors.controller.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.cluster.KnownControllers;
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.raft.RaftSettings.Member;
 import io.zitipekko.actors.controller.raft.artery.ArteryPeers;
 import io.zitipekko.actors.controller.raft.entry.Replica;

@@ -95,8 +95,7 @@ class ModelWriterActorTest {
         }
 
         @Override
-        public CompletionStage<Void> changeMembers(
-                List<RaftSettings.Member> present, List<RaftSettings.Member> next) {
+        public CompletionStage<Void> changeMembers(List<RaftSettings.Member> present, List<RaftSettings.Member> next) {
             throw new UnsupportedOperationException();
         }
 

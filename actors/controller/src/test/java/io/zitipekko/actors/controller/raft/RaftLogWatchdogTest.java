@@ -3,8 +3,8 @@ package io.zitipekko.actors.controller.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.cluster.KnownControllers;
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.raft.artery.ArteryPeers;
 import io.zitipekko.actors.controller.raft.entry.LogEntry;
 import io.zitipekko.actors.controller.raft.entry.Replica;
@@ -65,8 +65,7 @@ class RaftLogWatchdogTest {
         }
 
         @Override
-        public CompletionStage<Void> changeMembers(
-                List<RaftSettings.Member> present, List<RaftSettings.Member> next) {
+        public CompletionStage<Void> changeMembers(List<RaftSettings.Member> present, List<RaftSettings.Member> next) {
             return new CompletableFuture<>();
         }
 

@@ -252,9 +252,7 @@ final class TestControllers implements AutoCloseable {
             return started(
                     node,
                     system,
-                    RaftSettings.joining(dataDir(node), node)
-                            .withTiming(timing)
-                            .withSnapshots(snapshots));
+                    RaftSettings.joining(dataDir(node), node).withTiming(timing).withSnapshots(snapshots));
         } catch (RuntimeException e) {
             stop(system);
             throw e;

@@ -70,8 +70,7 @@ public record ForeignCa(SessionWorld world, CertificateAuthority signs, Ca ca) {
 
     /** One that exists. */
     public static ForeignCa in(SessionWorld world, CertificateAuthority signs, Terms terms) {
-        ForeignCa made =
-                new ForeignCa(world, signs, entity("authority-" + MADE.incrementAndGet(), signs, terms));
+        ForeignCa made = new ForeignCa(world, signs, entity("authority-" + MADE.incrementAndGet(), signs, terms));
         world.put(Samples.put(Cas.TYPE, made.ca()));
         return made;
     }

@@ -173,8 +173,7 @@ public final class ApiSessions {
                     "signerLogin", session.signerLogin(), "cannot be changed, it is " + before.signerLogin());
         }
         if (session.signerLogin() != null && session.caId() != null) {
-            throw FieldRules.invalid(
-                    "signerLogin", session.signerLogin(), "a session has either a signer or a CA");
+            throw FieldRules.invalid("signerLogin", session.signerLogin(), "a session has either a signer or a CA");
         }
         if (session.claimed() != null && session.caId() == null) {
             throw FieldRules.invalid(

@@ -52,8 +52,7 @@ final class FieldRules {
     static void attributes(String field, Collection<String> attributes) {
         for (String attribute : attributes) {
             if (attribute.isBlank() || attribute.startsWith("#") || attribute.startsWith("@")) {
-                throw invalid(
-                        field, attribute, "expected a non-blank string that does not start with '#' or '@'");
+                throw invalid(field, attribute, "expected a non-blank string that does not start with '#' or '@'");
             }
         }
     }

@@ -218,7 +218,8 @@ public final class Identities {
                 throw FieldRules.invalid("name", after.name(), "a router's identity is renamed by renaming the router");
             }
             if (identity.defaultAdmin() && !(after.admin() && after.defaultAdmin())) {
-                throw FieldRules.invalid("isAdmin", after.admin(), "the default administrator must remain an administrator");
+                throw FieldRules.invalid(
+                        "isAdmin", after.admin(), "the default administrator must remain an administrator");
             }
             checkEndedBeforeEnabled(identity, after, entities);
             checkEndedBeforeNamed(identity, after, entities);

@@ -50,7 +50,8 @@ final class PolicyRules {
             if (entities.get(EdgeRouters.TYPE, new RouterId(id))
                     .filter(EdgeRouter::transit)
                     .isPresent()) {
-                throw FieldRules.invalid("edgeRouterRoles", "@" + id, "this is not an edge router: specify an edge router");
+                throw FieldRules.invalid(
+                        "edgeRouterRoles", "@" + id, "this is not an edge router: specify an edge router");
             }
         }
     }

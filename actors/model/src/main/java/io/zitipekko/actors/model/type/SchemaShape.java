@@ -158,10 +158,9 @@ final class SchemaShape {
             target = root.at(URLDecoder.decode(reference.substring(1).replace("+", "%2B"), StandardCharsets.UTF_8));
         }
         if (target.isMissingNode() && !innerIds) {
-            throw new IllegalArgumentException(
-                    "the reference '" + reference
-                            + "' has no target in this schema: put the target in 'definitions'; external documents"
-                            + " are not read");
+            throw new IllegalArgumentException("the reference '" + reference
+                    + "' has no target in this schema: put the target in 'definitions'; external documents"
+                    + " are not read");
         }
         return target;
     }

@@ -24,7 +24,8 @@ final class NewTypes {
                             ModelException.Kind.INVALID,
                             "controller '" + old.id() + "' runs version " + old.version()
                                     + ", which does not support " + type
-                                    + ": upgrade it first (expected: capability level " + type.since().number()
+                                    + ": upgrade it first (expected: capability level "
+                                    + type.since().number()
                                     + " or higher)");
                 });
     }

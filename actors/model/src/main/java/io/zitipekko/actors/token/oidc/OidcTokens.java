@@ -118,9 +118,8 @@ public final class OidcTokens {
             String client = claims.getAudience().stream()
                     .filter(CLIENTS::contains)
                     .findFirst()
-                    .orElseThrow(() ->
-                            invalid("token audience is " + claims.getAudience() + " (expected: one of " + CLIENTS
-                                    + ")"));
+                    .orElseThrow(() -> invalid(
+                            "token audience is " + claims.getAudience() + " (expected: one of " + CLIENTS + ")"));
             Long end = claims.getLongClaim("z_lce");
             String loginFingerprint = claims.getStringClaim("z_acf");
             return OidcClaimsBuilder.builder()

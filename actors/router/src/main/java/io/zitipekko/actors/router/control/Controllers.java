@@ -195,10 +195,7 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
                 } catch (IllegalArgumentException bad) {
                     getContext()
                             .getLog()
-                            .warn(
-                                    "controller {} advertises an invalid address: {}",
-                                    m.from(),
-                                    bad.getMessage());
+                            .warn("controller {} advertises an invalid address: {}", m.from(), bad.getMessage());
                 }
             }
         }

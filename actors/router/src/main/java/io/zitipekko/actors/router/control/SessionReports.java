@@ -82,10 +82,7 @@ public final class SessionReports {
         try {
             sessions.onDevicePosture(DevicePosture.from(message));
         } catch (IllegalArgumentException e) {
-            LOG.warn(
-                    "ignoring device posture from controller {}: {}",
-                    from.controller(),
-                    e.getMessage());
+            LOG.warn("ignoring device posture from controller {}: {}", from.controller(), e.getMessage());
         }
     }
 

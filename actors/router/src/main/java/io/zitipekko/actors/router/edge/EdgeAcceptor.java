@@ -73,7 +73,9 @@ final class EdgeAcceptor implements ChannelAcceptor {
     }
 
     private void refused(TlsPeer peer, String who, String reason) {
-        services.parts().refusals().refused(RefusalReporter.RequestKind.EDGE, who, peer.remoteAddress(), "a channel", reason);
+        services.parts()
+                .refusals()
+                .refused(RefusalReporter.RequestKind.EDGE, who, peer.remoteAddress(), "a channel", reason);
     }
 
     /** Names the peer by its certificate, because its identity is not verified yet. */

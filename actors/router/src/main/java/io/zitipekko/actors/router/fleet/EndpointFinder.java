@@ -29,7 +29,8 @@ final class EndpointFinder extends AbstractBehavior<EndpointFinder.Command> {
 
     private record Knock() implements Command {}
 
-    private record Answered(ActorRef<FleetEndpoint.Command> door, FleetEndpoint.@Nullable Answer answer) implements Command {}
+    private record Answered(ActorRef<FleetEndpoint.Command> door, FleetEndpoint.@Nullable Answer answer)
+            implements Command {}
 
     /** Receives the results. */
     interface Listener {

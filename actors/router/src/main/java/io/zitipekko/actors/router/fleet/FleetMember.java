@@ -266,7 +266,8 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             return this;
         }
         if (!m.answer().refusal().isEmpty()) {
-            warn("this router is falling back to regular control channels: " + m.answer().refusal());
+            warn("this router is falling back to regular control channels: "
+                    + m.answer().refusal());
             end(now, PAUSE_WITHOUT_ROOM_NANOS);
         } else if (m.answer().open()) {
             ControllerId controller = new ControllerId(m.answer().controller());

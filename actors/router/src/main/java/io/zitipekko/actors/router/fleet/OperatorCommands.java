@@ -22,8 +22,7 @@ public final class OperatorCommands {
      */
     public static void connect(ControlMessages messages, Runnable restart, Supplier<CompletionStage<Void>> renew) {
         messages.on(ControlContentType.RESTART_ROUTER, (from, message) -> {
-                    LOG.info(
-                            "router is restarting: requested by an operator through controller {}", from.controller());
+                    LOG.info("router is restarting: requested by an operator through controller {}", from.controller());
                     from.channel().reply(Lane.DEFAULT, message, Results.success("router is restarting"));
                     restart.run();
                 })

@@ -11,7 +11,8 @@ final class ForwardEntry {
     /** The traffic since the last call, with the size of one of the payloads. */
     record Traffic(long payloads, long bytes, int sample) {}
 
-    private static final AtomicLongFieldUpdater<ForwardEntry> COUNTED = AtomicLongFieldUpdater.newUpdater(ForwardEntry.class, "counted");
+    private static final AtomicLongFieldUpdater<ForwardEntry> COUNTED =
+            AtomicLongFieldUpdater.newUpdater(ForwardEntry.class, "counted");
     /** Payloads and bytes share one number, because each atomic change costs some nanoseconds per payload. */
     private static final int BYTE_BITS = 40;
 

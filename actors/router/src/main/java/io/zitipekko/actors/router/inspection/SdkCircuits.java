@@ -83,7 +83,9 @@ final class SdkCircuits {
             }
             try {
                 JsonNode circuits = JSON.readTree(message.bodyText()).at("/values/circuits/circuits");
-                return circuits.isObject() ? new Answer(circuits, "") : new Answer(null, "the response has no circuits");
+                return circuits.isObject()
+                        ? new Answer(circuits, "")
+                        : new Answer(null, "the response has no circuits");
             } catch (JsonProcessingException e) {
                 return new Answer(null, "the response is not JSON");
             }

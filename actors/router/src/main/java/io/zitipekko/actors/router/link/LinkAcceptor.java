@@ -109,8 +109,7 @@ public final class LinkAcceptor implements ChannelAcceptor {
         }
         Optional<String> claimed = hello.headers().string(LinkHeaders.ROUTER_ID).filter(s -> !s.isBlank());
         if (claimed.isEmpty() || claimed.get().length() > 255) {
-            return new HelloAnswer.Drop(
-                    "the dialer did not send its router id (header " + LinkHeaders.ROUTER_ID + ")");
+            return new HelloAnswer.Drop("the dialer did not send its router id (header " + LinkHeaders.ROUTER_ID + ")");
         }
         if (linkId(hello).isBlank() || linkId(hello).length() > 255) {
             return new HelloAnswer.Drop("the dialer sent no valid link id");

@@ -317,7 +317,12 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
         if (w.failedWithNews(m.why())) {
             getContext()
                     .getLog()
-                    .warn("cannot open a link to router {} at {} (attempt {}): {}", m.key().remote(), tried, w.failures(), m.why());
+                    .warn(
+                            "cannot open a link to router {} at {} (attempt {}): {}",
+                            m.key().remote(),
+                            tried,
+                            w.failures(),
+                            m.why());
         }
         timers.startSingleTimer(m.key(), new Dial(m.key()), pause);
         return this;

@@ -90,7 +90,8 @@ class AccessTokensTest {
         AccessToken token = verified(claims().build());
         assertThat(token.endedBy(model, Instant.now())).isEmpty();
 
-        assertThat(token.endedBy(new TestModel(), Instant.now())).contains("the access token's signing key was removed");
+        assertThat(token.endedBy(new TestModel(), Instant.now()))
+                .contains("the access token's signing key was removed");
     }
 
     private static JWTClaimsSet.Builder claims() {

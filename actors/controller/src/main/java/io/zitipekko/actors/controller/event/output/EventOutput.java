@@ -135,10 +135,7 @@ public final class EventOutput implements AutoCloseable {
             lines.write(json.dropped(count, clock.instant()));
             dropped.addAndGet(-count);
             failing = false;
-            LOG.warn(
-                    "events.{}: dropped {} events because the output is too slow",
-                    settings.name(),
-                    count);
+            LOG.warn("events.{}: dropped {} events because the output is too slow", settings.name(), count);
         } catch (IOException | RuntimeException e) {
             failed(e);
         }

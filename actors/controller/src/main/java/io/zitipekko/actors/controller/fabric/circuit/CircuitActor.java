@@ -330,8 +330,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             if (!sent) {
                 return attemptFailed(
                         route.getKey(),
-                        new CircuitFailure(
-                                CircuitFailure.Cause.ROUTER_ERR_GENERIC, "router is no longer connected"));
+                        new CircuitFailure(CircuitFailure.Cause.ROUTER_ERR_GENERIC, "router is no longer connected"));
             }
         }
         return this;

@@ -59,7 +59,8 @@ public final class CircuitRelay {
 
     /** Ends a circuit that nobody has adopted yet. */
     private boolean endWithoutOwner(CircuitId circuit, boolean now) {
-        Optional<CircuitUpdate> orphan = state.others().circuits().get(circuit).filter(news -> !isReached(news.owner()));
+        Optional<CircuitUpdate> orphan =
+                state.others().circuits().get(circuit).filter(news -> !isReached(news.owner()));
         orphan.ifPresent(news -> {
             news.toStatus().nodes().forEach(router -> state.unroutes().unroute(router, circuit, now));
             state.circuits().tellClosed(circuit, news.adoptions());

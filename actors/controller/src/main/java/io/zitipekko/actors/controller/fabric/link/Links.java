@@ -132,7 +132,10 @@ public final class Links extends AbstractBehavior<Links.Command> {
             if (!state.trusts(source) || !state.trusts(report.dest())) {
                 getContext()
                         .getLog()
-                        .debug("{} reported a link to {}, but one of them is not a trusted router", source, report.dest());
+                        .debug(
+                                "{} reported a link to {}, but one of them is not a trusted router",
+                                source,
+                                report.dest());
                 keep(source, report);
             } else if (link != null) {
                 link.actor().tell(new LinkActor.Reported(source, report));

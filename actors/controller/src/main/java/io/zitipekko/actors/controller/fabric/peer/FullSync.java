@@ -53,7 +53,8 @@ final class FullSync {
             while (items.hasNext() && !batches.nearlyFull()) {
                 items.next().accept(batches);
             }
-            List<UpdateBatches.Batch> parts = batches.all().isEmpty() ? List.of(new UpdateBatches.Batch()) : batches.all();
+            List<UpdateBatches.Batch> parts =
+                    batches.all().isEmpty() ? List.of(new UpdateBatches.Batch()) : batches.all();
             for (int i = 0; i < parts.size(); i++) {
                 ended = !items.hasNext() && i == parts.size() - 1;
                 sending.send(parts.get(i), sent++, ended);

@@ -103,7 +103,8 @@ final class KeyDownload {
     }
 
     private IOException late(@Nullable Exception cause) {
-        return new IOException("no complete response within " + settings.timeout().toMillis() + " ms", cause);
+        return new IOException(
+                "no complete response within " + settings.timeout().toMillis() + " ms", cause);
     }
 
     private HttpUrl next(HttpUrl from, Response response) throws IOException {

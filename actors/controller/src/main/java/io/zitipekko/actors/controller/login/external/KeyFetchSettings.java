@@ -36,12 +36,10 @@ public record KeyFetchSettings(
         deniedHostnames = List.copyOf(deniedHostnames);
         allowedHostnames = List.copyOf(allowedHostnames);
         if (timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException(
-                    "JWKS fetch timeout: " + timeout + " (expected: greater than 0)");
+            throw new IllegalArgumentException("JWKS fetch timeout: " + timeout + " (expected: greater than 0)");
         }
         if (maxRedirects < 0) {
-            throw new IllegalArgumentException(
-                    "JWKS fetch redirects: " + maxRedirects + " (expected: 0 or more)");
+            throw new IllegalArgumentException("JWKS fetch redirects: " + maxRedirects + " (expected: 0 or more)");
         }
     }
 }

@@ -116,7 +116,8 @@ public final class SignerTokens implements ExternalTokens {
     public CompletionStage<LoginCheck> logIn(List<String> bearers) {
         return judge(bearers).thenApply(judgements -> {
             ModelView view = model.view();
-            LoginCheck.Failed failed = new LoginCheck.Failed("no token from an external JWT signer", TokenAnswer.MISSING);
+            LoginCheck.Failed failed =
+                    new LoginCheck.Failed("no token from an external JWT signer", TokenAnswer.MISSING);
             for (Judgement judgement : judgements) {
                 LoginCheck check = judgement instanceof Believed believed
                         ? admit(believed.token(), view)
@@ -238,8 +239,8 @@ public final class SignerTokens implements ExternalTokens {
                 : view.find(ExternalJwtSigners.TYPE, ExternalJwtSigners.BY_ISSUER, issuer)
                         .filter(ExternalJwtSigner::enabled);
         if (found.isEmpty()) {
-            return unknown("no enabled external JWT signer has the issuer '" + PlainText.of(String.valueOf(issuer))
-                    + "'");
+            return unknown(
+                    "no enabled external JWT signer has the issuer '" + PlainText.of(String.valueOf(issuer)) + "'");
         }
         ExternalJwtSigner signer = found.get();
         String kid = jwt.header().getKeyID();

@@ -53,8 +53,8 @@ public final class PasswordLogin {
             return refuse(
                     password,
                     new LoginCheck.Failed(
-                            "the authentication policy of identity " + identity.get().id()
-                                    + " does not allow password login",
+                            "the authentication policy of identity "
+                                    + identity.get().id() + " does not allow password login",
                             authenticator.get()));
         }
         LoginCheck passed = new LoginCheck.Passed(

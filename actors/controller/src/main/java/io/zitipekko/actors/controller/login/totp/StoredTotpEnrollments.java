@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.login.totp;
 
-import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;

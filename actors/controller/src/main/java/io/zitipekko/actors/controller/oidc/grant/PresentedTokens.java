@@ -88,8 +88,8 @@ final class PresentedTokens {
         ModelView view = model.view();
         Identity identity = view.get(Identities.TYPE, claims.identityId())
                 .filter(known -> !known.disabled(clock.instant()))
-                .orElseThrow(() ->
-                        new OidcException(Code.INVALID_GRANT, "the identity of this grant may no longer log in"));
+                .orElseThrow(
+                        () -> new OidcException(Code.INVALID_GRANT, "the identity of this grant may no longer log in"));
         if (!TokenLogins.admitted(view, identity, claims) || !TokenLogins.complete(view, identity, claims)) {
             throw new OidcException(
                     Code.INVALID_GRANT,

@@ -196,8 +196,8 @@ public final class TokenGrants {
         if (subject == Kind.ACCESS && wanted == Kind.REFRESH) {
             // Otherwise an access token would give access for as long as its holder wants, even after its revocation.
             throw new OidcException(
-                    Code.INVALID_REQUEST, "an access token cannot be exchanged for a refresh token: log in with scope"
-                            + " offline_access");
+                    Code.INVALID_REQUEST,
+                    "an access token cannot be exchanged for a refresh token: log in with scope" + " offline_access");
         }
         return arrivals.of(by.token()).thenCompose(ready -> exchanged(client, by, subject, wanted));
     }

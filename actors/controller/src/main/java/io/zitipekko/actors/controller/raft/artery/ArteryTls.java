@@ -72,8 +72,7 @@ public final class ArteryTls implements SSLEngineProvider {
     }
 
     /** The setup for an actor system with {@code pekko.remote.artery.transport = tls-tcp}. */
-    public static SSLEngineProviderSetup setup(
-            Supplier<Identity> identity, String trustDomain, RemovedMembers former) {
+    public static SSLEngineProviderSetup setup(Supplier<Identity> identity, String trustDomain, RemovedMembers former) {
         return SSLEngineProviderSetup.create(system -> of(identity, trustDomain, former, SilentControllers.of(system)));
     }
 

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.raft.artery;
 
-import io.zitipekko.actors.controller.raft.RaftLogException;
 import io.zitipekko.actors.controller.raft.PeerMessage;
+import io.zitipekko.actors.controller.raft.RaftLogException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

@@ -263,8 +263,8 @@ public final class ModelCodec {
 
     static EntityType<?> kind(String name) throws IOException {
         return EntityTypes.named(name)
-                .orElseThrow(() -> new IOException("unknown entity type '" + name
-                        + "': it was written by a newer version of this software"));
+                .orElseThrow(() -> new IOException(
+                        "unknown entity type '" + name + "': it was written by a newer version of this software"));
     }
 
     private static void expect(boolean met, String what) throws IOException {

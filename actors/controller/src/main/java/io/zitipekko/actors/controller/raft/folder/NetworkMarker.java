@@ -183,8 +183,8 @@ final class NetworkMarker {
         String found = values.getProperty(key, "");
         if (!found.equals(expected)) {
             String owner = key.replace('-', ' ');
-            throw new RaftLogException("data folder '" + folder + "' belongs to " + owner + " '" + found
-                    + "', not to '" + expected + "': " + remedy(key, found));
+            throw new RaftLogException("data folder '" + folder + "' belongs to " + owner + " '" + found + "', not to '"
+                    + expected + "': " + remedy(key, found));
         }
     }
 

@@ -4,8 +4,8 @@ import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
-import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.RaftSettings;
+import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.artery.ArteryPeers;
 import io.zitipekko.actors.controller.raft.artery.RaftOperation;
 import io.zitipekko.actors.controller.raft.artery.SilentControllers;
@@ -85,8 +85,8 @@ public final class MemberCluster implements ControllerCluster, AutoCloseable {
         this.leadership = leadership;
         this.silent = SilentControllers.of(system);
         this.membership = new Membership(this, log, peers, joining, model, former, system);
-        this.removal =
-                new RemovalDetector(self, peers.known(), question, joining::dismissed, this::introduced, System::nanoTime);
+        this.removal = new RemovalDetector(
+                self, peers.known(), question, joining::dismissed, this::introduced, System::nanoTime);
         this.readmission = new ReadmissionDetector(
                 former, log::leader, address -> peers.askAt(address, RaftOperation.LIST_REMOVED, new byte[0]));
         this.actor = system.systemActorOf(

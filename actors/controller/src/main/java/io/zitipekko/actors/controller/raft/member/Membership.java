@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.raft.member;
 
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
-import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.RaftSettings.Member;
+import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.artery.ArteryPeers;
 import io.zitipekko.actors.controller.raft.artery.RaftOperation;
 import io.zitipekko.actors.model.Model;
@@ -208,7 +208,8 @@ final class Membership {
     private CompletableFuture<Void> anotherLeads(String nodeId) {
         return until(
                         () -> log.leader().filter(id -> !id.equals(nodeId)).isPresent(),
-                        () -> new ModelException(ModelException.Kind.NO_LEADER, "no other controller is the leader: try again"))
+                        () -> new ModelException(
+                                ModelException.Kind.NO_LEADER, "no other controller is the leader: try again"))
                 .toCompletableFuture();
     }
 

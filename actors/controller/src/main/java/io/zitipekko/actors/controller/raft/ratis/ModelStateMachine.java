@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.raft.ratis;
 
-import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.RaftLogException;
 import io.zitipekko.actors.controller.raft.RaftSettings.SnapshotPolicy;
+import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.entry.LogChecksums;
 import io.zitipekko.actors.controller.raft.entry.LogEntry;
 import io.zitipekko.actors.controller.raft.entry.Replica;

@@ -1,9 +1,9 @@
 package io.zitipekko.actors.controller.raft.ratis;
 
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
-import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.RaftLogException;
 import io.zitipekko.actors.controller.raft.RaftSettings;
+import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.artery.ArteryPeers;
 import io.zitipekko.actors.controller.raft.artery.ArteryRpcType;
 import io.zitipekko.actors.controller.raft.artery.CommitNotifier;
@@ -198,8 +198,7 @@ public final class RatisLog implements ReplicatedLog {
 
     /** The members that Ratis begins with. It ignores them as soon as the log has a list of members. */
     private static List<RaftPeer> firstMembers(RaftSettings settings, LogOrigin origin) {
-        RaftSettings.Member self =
-                new RaftSettings.Member(settings.nodeId(), RaftSettings.Member.NO_ADDRESS);
+        RaftSettings.Member self = new RaftSettings.Member(settings.nodeId(), RaftSettings.Member.NO_ADDRESS);
         return switch (origin) {
             // A member that knows no others elects itself. So one that was added knows nobody until the leader calls.
             case JOINED -> List.of();
@@ -298,8 +297,7 @@ public final class RatisLog implements ReplicatedLog {
     }
 
     @Override
-    public CompletionStage<Void> changeMembers(
-            List<RaftSettings.Member> present, List<RaftSettings.Member> next) {
+    public CompletionStage<Void> changeMembers(List<RaftSettings.Member> present, List<RaftSettings.Member> next) {
         return administer(() -> server.setConfigurationAsync(new SetConfigurationRequest(
                 client,
                 server.getId(),
@@ -358,8 +356,7 @@ public final class RatisLog implements ReplicatedLog {
         }
         if (reason instanceof ReconfigurationInProgressException) {
             return new ModelException(
-                    ModelException.Kind.CONFLICT,
-                    "another membership change is in progress: retry shortly");
+                    ModelException.Kind.CONFLICT, "another membership change is in progress: retry shortly");
         }
         if (reason instanceof ReconfigurationTimeoutException) {
             return new ModelException(

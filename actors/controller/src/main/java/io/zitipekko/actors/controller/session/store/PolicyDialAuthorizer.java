@@ -91,7 +91,9 @@ public final class PolicyDialAuthorizer implements DialAuthorizer {
         Optional<Session> session = NamedSession.of(view, owner, claims);
         if (session.isEmpty()) {
             return denied(
-                    parties, Refusal.INVALID_SESSION, "the service session is no longer valid, or belongs to another API session");
+                    parties,
+                    Refusal.INVALID_SESSION,
+                    "the service session is no longer valid, or belongs to another API session");
         }
         if (session.get().type() != type) {
             return denied(

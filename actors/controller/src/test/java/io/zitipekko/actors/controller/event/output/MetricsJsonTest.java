@@ -41,8 +41,7 @@ final class MetricsJsonTest {
                                 "link.tx.bytesrate",
                                 Map.of("sourceRouterId", "r1"),
                                 Map.of("count", 7L, "m1_rate", 1.5)),
-                        new Metric(
-                                Metric.Type.INT, "r1", "", "edge.connections", Map.of(), Map.of("value", 3L))),
+                        new Metric(Metric.Type.INT, "r1", "", "edge.connections", Map.of(), Map.of("value", 3L))),
                 repeated);
     }
 

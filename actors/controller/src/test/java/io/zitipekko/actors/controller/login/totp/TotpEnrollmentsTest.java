@@ -3,8 +3,8 @@ package io.zitipekko.actors.controller.login.totp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;

@@ -3,11 +3,11 @@ package io.zitipekko.actors.controller.raft.member;
 import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
-import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.cluster.KnownControllers;
-import io.zitipekko.actors.controller.raft.ReplicatedLog;
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.raft.RaftSettings;
 import io.zitipekko.actors.controller.raft.RaftSettings.Member;
+import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.artery.ArteryPeers;
 import io.zitipekko.actors.controller.raft.artery.RaftOperation;
 import io.zitipekko.actors.controller.raft.entry.Replica;

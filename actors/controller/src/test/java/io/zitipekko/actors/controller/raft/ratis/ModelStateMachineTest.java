@@ -2,9 +2,9 @@ package io.zitipekko.actors.controller.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.RaftLogException;
 import io.zitipekko.actors.controller.raft.RaftSettings.SnapshotPolicy;
+import io.zitipekko.actors.controller.raft.ReplicatedLog;
 import io.zitipekko.actors.controller.raft.entry.Replica;
 import java.util.ArrayList;
 import java.util.List;

@@ -157,9 +157,7 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
         refused = false;
         model.missing().filter(why -> needed).ifPresent(why -> getContext()
                 .getLog()
-                .warn(
-                        "this router has no data model, so it refuses dials and binds with access tokens: {}",
-                        why));
+                .warn("this router has no data model, so it refuses dials and binds with access tokens: {}", why));
         if (subscribedTo != null && load == null && model.isOwnerDisabled()) {
             // The controller keeps its channel open, so it disagrees.
             subscribe();
@@ -198,9 +196,7 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
     }
 
     private Behavior<Command> onDropped(Dropped m) {
-        getContext()
-                .getLog()
-                .info("data model changes arrive faster than this router can apply them: resubscribing");
+        getContext().getLog().info("data model changes arrive faster than this router can apply them: resubscribing");
         m.backlog().reopen();
         subscribe();
         return this;
@@ -275,8 +271,7 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
             getContext()
                     .getLog()
                     .warn(
-                            "data model changes after index {} have not arrived from controller {}:"
-                                    + " resubscribing",
+                            "data model changes after index {} have not arrived from controller {}:" + " resubscribing",
                             m.index(),
                             subscribedTo);
             subscribe();

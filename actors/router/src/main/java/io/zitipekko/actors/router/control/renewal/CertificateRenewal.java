@@ -221,8 +221,7 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
             return this;
         }
         Throwable failure = cause(m.failure());
-        warning.because(
-                "router certificates expire at " + end + ", and renewal failed: " + failure.getMessage());
+        warning.because("router certificates expire at " + end + ", and renewal failed: " + failure.getMessage());
         if (failure instanceof RenewalExchange.NotIssuedException) {
             // OpenZiti's controllers know a router by the certificate of its connection. A connection from before the
             // last renewal must therefore be opened again. Links and circuits continue meanwhile.

@@ -108,7 +108,9 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
     private static final StructuredError ACCESS_LOST =
             StructuredError.of(EdgeErrorCode.ACCESS_DENIED, RetryHint.START_OVER, "bind access lost");
     private static final StructuredError ENCRYPTION_CHANGED = StructuredError.of(
-            EdgeErrorCode.ENCRYPTION_DATA_MISSING, RetryHint.START_OVER, "the service's encryption setting has changed");
+            EdgeErrorCode.ENCRYPTION_DATA_MISSING,
+            RetryHint.START_OVER,
+            "the service's encryption setting has changed");
     private static final StructuredError TAKEN_OVER =
             StructuredError.of(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "newer terminator found for listener id");
 
@@ -262,7 +264,9 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
             if (answer.response() != null) {
                 judge(hosting, answer.response());
             } else {
-                getContext().getLog().debug("terminator {} has not been created yet: {}", answer.id(), answer.failure());
+                getContext()
+                        .getLog()
+                        .debug("terminator {} has not been created yet: {}", answer.id(), answer.failure());
                 retryLater(hosting);
             }
         }

@@ -137,8 +137,8 @@ record OpenPort(InetSocketAddress address, Supplier<CompletionStage<Done>> closi
         });
         return Flow.completionStageFlow(dialed.thenApply(Opened::flow)).watchTermination((started, ended) -> {
             // The client may have gone before the circuit was open.
-            ended.whenComplete(
-                    (done, failure) -> dialed.thenAccept(opened -> opened.end().abandonUnused("the client disconnected")));
+            ended.whenComplete((done, failure) ->
+                    dialed.thenAccept(opened -> opened.end().abandonUnused("the client disconnected")));
             return ended;
         });
     }

@@ -39,8 +39,8 @@ class CertificateRenewalTest {
 
         assertThat(CertificateRenewal.invalidity(certificate, now)).isEmpty();
         assertThat(CertificateRenewal.invalidity(certificate, now.minus(Duration.ofDays(99))))
-                .hasValueSatisfying(
-                        reason -> assertThat(reason).startsWith("are not valid before ").contains("clock"));
+                .hasValueSatisfying(reason ->
+                        assertThat(reason).startsWith("are not valid before ").contains("clock"));
         assertThat(CertificateRenewal.invalidity(certificate, now.plus(Duration.ofDays(99))))
                 .hasValueSatisfying(
                         reason -> assertThat(reason).startsWith("expired at ").contains("re-enroll"));

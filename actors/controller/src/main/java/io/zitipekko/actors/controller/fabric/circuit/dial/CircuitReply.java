@@ -58,8 +58,8 @@ public final class CircuitReply {
                         circuitId);
             }
             default ->
-                throw new IllegalArgumentException("content type " + request.contentType()
-                        + " is not a circuit request");
+                throw new IllegalArgumentException(
+                        "content type " + request.contentType() + " is not a circuit request");
         };
     }
 
