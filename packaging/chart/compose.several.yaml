@@ -2,7 +2,7 @@
 #   ZITI_PEKKO_HOST=ctrl2.example.net
 #   ZITI_PEKKO_CONTROLLERS=ctrl1.example.net:1280,ctrl2.example.net:1280,ctrl3.example.net:1280
 #   docker compose -f compose.yaml -f compose.several.yaml up -d
-# Every other controller's machine first needs the 'authority' folder, with the CA, from the first one: docs/guides/high-availability.md.
+# Every other controller's machine first needs the 'authority' folder, with the CA, from the first one: docs/guides/kubernetes-and-docker.md.
 services:
   controller:
     environment:

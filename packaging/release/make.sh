@@ -41,7 +41,7 @@ check_tree() {
   [ -z "$(git tag --list "$tag")" ] || die "$version is already released: raise <revision> in pom.xml"
   [ "$(grep -m 1 '^## ' CHANGELOG.md)" = "$heading" ] || die "the first section of CHANGELOG.md must have the heading '$heading'"
   grep -q '^- ' <<<"$(notes)" || die "CHANGELOG.md lists no change for $version"
-  outdated=$(grep -nE '(ziti-pekko(-sdk)?[-_:]|<version>)[0-9]+\.[0-9]+\.[0-9]+' README.md docs/{install,guides/java-sdk}.md | grep -vF "$version" || true)
+  outdated=$(grep -nE '(ziti-pekko(-sdk)?[-_:]|<version>)[0-9]+\.[0-9]+\.[0-9]+' README.md docs/*.md docs/guides/*.md | grep -vF "$version" || true)
   [ -z "$outdated" ] || die "these examples use a version other than $version:"$'\n'"$outdated"
   ZITI_PEKKO_URL=$(project_address "$root")
   [ -n "$ZITI_PEKKO_URL" ] || die "the POMs need the project's URL, and the git remote 'origin' does not provide one: add --url https://HOST/PATH"
