@@ -25,6 +25,8 @@ import io.zitipekko.sdk.posture.PostureReporter;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
@@ -369,8 +371,9 @@ public final class ZitiContext {
         tryToConnect(
                 system,
                 connect,
-                new Backoff(options.retryMin(), options.retryMax()),
-                new Waiting(LOG, "not logged in"),
+                new Backoff(Backoff.Policy.doubling(options.retryMin(), options.retryMax())
+                        .with(Backoff.Jitter.SHORTEN)),
+                new LogOnce(),
                 connected);
         return connected;
     }
@@ -379,7 +382,7 @@ public final class ZitiContext {
             ClassicActorSystemProvider system,
             Supplier<CompletionStage<ZitiContext>> connect,
             Backoff backoff,
-            Waiting waiting,
+            LogOnce retrying,
             CompletableFuture<ZitiContext> connected) {
         if (connected.isDone()) {
             return;
@@ -387,7 +390,9 @@ public final class ZitiContext {
         // Read the certificate files again for each attempt, because they may have changed.
         CompletableFuture.completedStage(connect).thenCompose(Supplier::get).whenComplete((context, failure) -> {
             if (failure == null) {
-                waiting.over("logged in");
+                if (retrying.clear()) {
+                    LOG.info("logged in");
+                }
                 if (!connected.complete(context)) {
                     // The application has cancelled the attempts, so nobody else could log out.
                     context.close();
@@ -401,12 +406,12 @@ public final class ZitiContext {
                 connected.completeExceptionally(cause);
                 return;
             }
-            waiting.because(cause);
+            retrying.log(LOG::warn, "not logged in, retrying: " + Explanation.of(cause));
             system.classicSystem()
                     .scheduler()
                     .scheduleOnce(
                             backoff.next(),
-                            () -> tryToConnect(system, connect, backoff, waiting, connected),
+                            () -> tryToConnect(system, connect, backoff, retrying, connected),
                             system.classicSystem().dispatcher());
         });
     }

@@ -9,6 +9,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.dial.LocalInterface;
+import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -223,8 +224,9 @@ final class RouterConfigReaderTest {
                 .noneMatch(w -> w.contains("edge.heartbeatIntervalSeconds"));
         assertThat(dialer.maxDefaultConnections()).isEqualTo(2);
         assertThat(dialer.healthy())
-                .isEqualTo(new RouterSettings.Backoff(Duration.ofSeconds(2), Duration.ofMinutes(1), 2.0));
-        assertThat(dialer.unhealthy()).isEqualTo(RouterSettings.Backoff.UNHEALTHY);
+                .isEqualTo(
+                        new Backoff.Policy(Duration.ofSeconds(2), Duration.ofMinutes(1), 2.0, Backoff.Jitter.FACTOR));
+        assertThat(dialer.unhealthy()).isEqualTo(RouterSettings.LinkDialer.DEFAULT.unhealthy());
         RouterSettings.LinkListener listener = settings.link().listeners().get(0);
         assertThat(listener.bind()).isEqualTo(TransportAddress.tls("0.0.0.0", 10080));
         assertThat(listener.advertise()).isEqualTo(TransportAddress.tls("localhost", 10080));

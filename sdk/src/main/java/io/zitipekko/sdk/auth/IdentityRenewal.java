@@ -6,7 +6,6 @@ import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.auth.RenewedCertificates.Renewed;
-import io.zitipekko.transport.identity.DailyWarning;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
@@ -15,6 +14,7 @@ import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.security.KeyPair;
@@ -60,7 +60,7 @@ public final class IdentityRenewal {
     private final Function<Identity, ControllerClient> clientOf;
     private final Consumer<Identity> use;
     private final Clock clock;
-    private final DailyWarning warning;
+    private final LogOnce warning;
     private final Cancellable looks;
     private final AtomicBoolean busy = new AtomicBoolean();
     private volatile Identity identity;
@@ -97,7 +97,7 @@ public final class IdentityRenewal {
         this.clientOf = clientOf;
         this.use = use;
         this.clock = clock;
-        this.warning = new DailyWarning(clock, LOG::warn);
+        this.warning = LogOnce.daily(clock);
         Duration every = system.settings().config().getDuration("ziti.certificates.look-every");
         // The first look comes early, because some applications run only for minutes.
         this.looks =
@@ -124,7 +124,7 @@ public final class IdentityRenewal {
                         failed(ZitiException.unwrapped(failure));
                     } else if (renewed) {
                         pause = FIRST_RETRY;
-                        warning.over();
+                        warning.clear();
                         LOG.info("certificate of {} renewed, valid until {}", identity.token(), end());
                     }
                     busy.set(false);
@@ -134,8 +134,10 @@ public final class IdentityRenewal {
     private void failed(Throwable failure) {
         notBefore = retryAt(clock.instant(), pause, end());
         pause = pause.multipliedBy(4).compareTo(LONGEST_RETRY) < 0 ? pause.multipliedBy(4) : LONGEST_RETRY;
-        warning.because("the certificate of " + identity.token() + " expires at " + end() + ", and renewal failed: "
-                + failure.getMessage());
+        warning.log(
+                LOG::warn,
+                "the certificate of " + identity.token() + " expires at " + end() + ", and renewal failed: "
+                        + failure.getMessage());
     }
 
     /**

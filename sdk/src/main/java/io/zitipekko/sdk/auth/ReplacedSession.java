@@ -1,9 +1,9 @@
 package io.zitipekko.sdk.auth;
 
-import io.zitipekko.sdk.Backoff;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
+import io.zitipekko.transport.retry.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,8 +1,6 @@
 package io.zitipekko.sdk.auth;
 
-import io.zitipekko.sdk.Backoff;
 import io.zitipekko.sdk.Internal;
-import io.zitipekko.sdk.Waiting;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.login.LoggedIn;
@@ -11,6 +9,9 @@ import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class SessionRefresher {
     private final Supplier<Backoff> pauses;
     private final Backoff backoff;
     private final Listener listener;
-    private final Waiting waiting = new Waiting(LOG, "the API session cannot be refreshed");
+    private final LogOnce retrying = new LogOnce();
     private final RefusedLogin refusal = new RefusedLogin(System::nanoTime);
     private volatile Credentials credentials;
 
@@ -124,7 +125,8 @@ public final class SessionRefresher {
         this.configTypes = configTypes;
         this.loginOptions = options.login();
         this.certificates = new RouterCertificates(client, anchors, options.clock());
-        this.pauses = () -> new Backoff(options.retryMin(), options.retryMax());
+        this.pauses = () -> new Backoff(
+                Backoff.Policy.doubling(options.retryMin(), options.retryMax()).with(Backoff.Jitter.SHORTEN));
         this.backoff = pauses.get();
         this.listener = listener;
     }
@@ -163,7 +165,9 @@ public final class SessionRefresher {
             }
             refusal.forget();
             backoff.reset();
-            waiting.over("logged in again");
+            if (retrying.clear()) {
+                LOG.info("logged in again");
+            }
             tell(before, held);
             synchronized (this) {
                 last = held;
@@ -310,6 +314,10 @@ public final class SessionRefresher {
                 && !api.code().equals("server_error");
     }
 
+    private void logRetry(Throwable failure) {
+        retrying.log(LOG::warn, "the API session cannot be refreshed, retrying: " + Explanation.of(failure));
+    }
+
     private void scheduleRenewal(Held held) {
         Duration pause = held.session().lifetime().multipliedBy(2).dividedBy(3);
         if (!(credentials instanceof Credentials.Certificate)) {
@@ -342,7 +350,9 @@ public final class SessionRefresher {
             }
             if (failure == null) {
                 backoff.reset();
-                waiting.over("the API session is being refreshed again");
+                if (retrying.clear()) {
+                    LOG.info("the API session is being refreshed again");
+                }
                 replace(held, kept);
                 scheduleRenewal(kept);
             } else if (isRefusal(failure)) {
@@ -354,12 +364,12 @@ public final class SessionRefresher {
                 }
                 invalidate(held.session());
                 session().exceptionally(refused -> {
-                    waiting.because(refused);
+                    logRetry(refused);
                     schedule(refusal.forTimers().isPresent() ? RefusedLogin.PAUSE : backoff.next(), () -> renew(held));
                     return null;
                 });
             } else {
-                waiting.because(failure);
+                logRetry(failure);
                 schedule(backoff.next(), () -> renew(held));
             }
         });

@@ -1,7 +1,5 @@
 package io.zitipekko.sdk.host;
 
-import io.zitipekko.sdk.Backoff;
-import io.zitipekko.sdk.Waiting;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
@@ -12,7 +10,10 @@ import io.zitipekko.sdk.auth.SessionRefresher;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.posture.Posture;
 import io.zitipekko.transport.edge.EdgeErrorCode;
+import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.secret.KeyExchange;
+import io.zitipekko.transport.text.Explanation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,9 +61,10 @@ final class Hosting implements ServiceBinding {
     private final byte[] listenerId = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
     private final Backoff backoff;
     /** The pauses between reviews while there are too few routers. Most routers that restart return soon. */
-    private final Backoff search = new Backoff(Duration.ofSeconds(1), REVIEW);
+    private final Backoff search =
+            new Backoff(Backoff.Policy.doubling(Duration.ofSeconds(1), REVIEW).with(Backoff.Jitter.SHORTEN));
 
-    private final Waiting waiting;
+    private final LogOnce retrying = new LogOnce();
     private final CompletableFuture<ServiceBinding> firstBound = new CompletableFuture<>();
     private final CompletableFuture<Done> unbound = new CompletableFuture<>();
 
@@ -103,8 +105,8 @@ final class Hosting implements ServiceBinding {
         this.service = service;
         this.bindOptions = bindOptions;
         this.onDial = onDial;
-        this.backoff = new Backoff(options.retryMin(), options.retryMax());
-        this.waiting = new Waiting(LOG, "service '" + service + "' is not hosted");
+        this.backoff = new Backoff(
+                Backoff.Policy.doubling(options.retryMin(), options.retryMax()).with(Backoff.Jitter.SHORTEN));
     }
 
     /**
@@ -295,7 +297,9 @@ final class Hosting implements ServiceBinding {
         backoff.reset();
         withoutCode = false;
         LOG.debug("service {} is bound at router {}", service, router.name());
-        waiting.over("service '" + service + "' is hosted through router '" + router.name() + "'");
+        if (retrying.clear()) {
+            LOG.info("service '{}' is hosted through router '{}'", service, router.name());
+        }
         if (firstBound.complete(this)) {
             scheduleReview();
         }
@@ -380,7 +384,7 @@ final class Hosting implements ServiceBinding {
             retryScheduled = true;
         }
         if (alone) {
-            waiting.because(failure);
+            retrying.log(LOG::warn, "service '" + service + "' is not hosted, retrying: " + Explanation.of(failure));
         }
         retryAfter(backoff.next());
     }

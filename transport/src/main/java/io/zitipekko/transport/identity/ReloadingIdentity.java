@@ -1,5 +1,6 @@
 package io.zitipekko.transport.identity;
 
+import io.zitipekko.transport.retry.LogOnce;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,13 +51,13 @@ public final class ReloadingIdentity implements Supplier<Identity>, AutoCloseabl
     /** Looks until the files are read again; 0 if they were usable. */
     private int looksBeforeRetry;
 
-    private final DailyWarning unusable;
+    private final LogOnce unusable;
     private boolean closed;
 
     private ReloadingIdentity(IdentityConfig config, boolean watch, Clock clock) {
         this.config = config;
         this.clock = clock;
-        this.unusable = new DailyWarning(clock, LOG::error);
+        this.unusable = LogOnce.daily(clock);
         this.files = filesOf(config);
         this.loaded = stamps();
         this.seen = loaded;
@@ -120,7 +121,7 @@ public final class ReloadingIdentity implements Supplier<Identity>, AutoCloseabl
         looksBeforeRetry = LOOKS_BEFORE_RETRY;
         Identity fresh = Identity.load(config).withClock(clock);
         looksBeforeRetry = 0;
-        unusable.over();
+        unusable.clear();
         current = fresh;
         for (Consumer<Identity> listener : listeners) {
             listener.accept(fresh);
@@ -152,9 +153,11 @@ public final class ReloadingIdentity implements Supplier<Identity>, AutoCloseabl
             LOG.info("identity {} reloaded from changed files", current.token());
         } catch (RuntimeException e) {
             // Catches everything, because the watcher must survive any failure.
-            unusable.because("identity " + current.token()
-                    + " keeps its old certificates and keys, because the changed files are not usable: "
-                    + e.getMessage());
+            unusable.log(
+                    LOG::error,
+                    "identity " + current.token()
+                            + " keeps its old certificates and keys, because the changed files are not usable: "
+                            + e.getMessage());
         }
     }
 

@@ -6,15 +6,16 @@ import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.tls.PeerTrust;
 import io.zitipekko.transport.tls.SslEngines;
 import io.zitipekko.transport.tls.UnprovedPeers;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -82,7 +83,7 @@ public final class FleetTls implements SSLEngineProvider {
         private final String trustDomain;
         private final Predicate<PeerIdentity> routers;
         private final Function<String, Optional<String>> refusal;
-        private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
+        private final LogOnce warning = LogOnce.every(QUIET, InstantSource.system());
 
         Members(
                 Supplier<Identity> identity,
@@ -121,9 +122,7 @@ public final class FleetTls implements SSLEngineProvider {
 
         /** Artery itself reports only connection resets. */
         private CertificateException refused(CertificateException reason) {
-            long now = System.nanoTime();
-            long next = nextWarning.get();
-            if (now - next >= 0 && nextWarning.compareAndSet(next, now + QUIET.toNanos())) {
+            if (warning.isDue()) {
                 LOG.warn("fleet port refused a peer: {}", PlainText.of(String.valueOf(reason.getMessage())));
             }
             return reason;

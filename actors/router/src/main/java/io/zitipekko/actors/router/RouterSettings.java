@@ -7,6 +7,7 @@ import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.dial.LocalInterface;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.tls.listener.TlsVersions;
 import io.zitipekko.transport.websocket.WebSocketOptions;
 import io.zitipekko.transport.xgress.XgressOptions;
@@ -193,13 +194,19 @@ public record RouterSettings(
             List<String> groups,
             int maxDefaultConnections,
             int maxAckConnections,
-            Backoff healthy,
-            Backoff unhealthy,
+            Backoff.Policy healthy,
+            Backoff.Policy unhealthy,
             ChannelOptions options,
             Optional<LocalInterface> from) {
         /** The values of protocol/04 section 1.11. */
-        public static final LinkDialer DEFAULT =
-                new LinkDialer("", List.of("default"), 3, 1, Backoff.HEALTHY, Backoff.UNHEALTHY, ChannelOptions.LINK);
+        public static final LinkDialer DEFAULT = new LinkDialer(
+                "",
+                List.of("default"),
+                3,
+                1,
+                new Backoff.Policy(Duration.ofSeconds(5), Duration.ofMinutes(5), 1.5, Backoff.Jitter.FACTOR),
+                new Backoff.Policy(Duration.ofMinutes(1), Duration.ofHours(1), 10, Backoff.Jitter.FACTOR),
+                ChannelOptions.LINK);
 
         public LinkDialer {
             groups = List.copyOf(groups);
@@ -211,8 +218,8 @@ public record RouterSettings(
                 List<String> groups,
                 int maxDefaultConnections,
                 int maxAckConnections,
-                Backoff healthy,
-                Backoff unhealthy,
+                Backoff.Policy healthy,
+                Backoff.Policy unhealthy,
                 ChannelOptions options) {
             this(
                     localBinding,
@@ -224,12 +231,6 @@ public record RouterSettings(
                     options,
                     Optional.empty());
         }
-    }
-
-    /** The next pause is clamp(pause · max(1, factor ± 0.5 random), min, max). */
-    public record Backoff(Duration min, Duration max, double factor) {
-        public static final Backoff HEALTHY = new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(5), 1.5);
-        public static final Backoff UNHEALTHY = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1), 10);
     }
 
     /**

@@ -5,7 +5,9 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Cause;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,8 +21,7 @@ import java.util.function.Function;
  */
 public final class Writes {
     private static final int ATTEMPTS = 25;
-    private static final long FIRST_PAUSE_MILLIS = 2;
-    private static final long LONGEST_PAUSE_MILLIS = 100;
+    private static final Backoff.Policy RETRY = Backoff.Policy.doubling(Duration.ofMillis(4), Duration.ofMillis(100));
 
     private final Model model;
 
@@ -40,29 +41,26 @@ public final class Writes {
      * @param derive throws an exception to refuse the request; returns no changes if there is nothing to do
      */
     public CompletionStage<Void> derived(Proposal.Author author, Function<ModelView, List<Change>> derive) {
-        return attempt(author, derive, 1);
+        return attempt(author, derive, new Backoff(RETRY));
     }
 
     private CompletionStage<Void> attempt(
-            Proposal.Author author, Function<ModelView, List<Change>> derive, int attempt) {
+            Proposal.Author author, Function<ModelView, List<Change>> derive, Backoff backoff) {
         List<Change> changes = derive.apply(model.view());
         if (changes.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
         CompletionStage<Void> proposed = put(author, changes).thenApply(commit -> null);
         return proposed.handle((done, failure) -> {
-                    if (failure == null || attempt >= ATTEMPTS || !changedMeanwhile(failure)) {
+                    if (failure == null || backoff.failures() + 1 >= ATTEMPTS || !changedMeanwhile(failure)) {
                         return proposed;
                     }
-                    return CompletableFuture.<Void>supplyAsync(() -> null, pause(attempt))
-                            .thenCompose(none -> attempt(author, derive, attempt + 1));
+                    Executor later =
+                            CompletableFuture.delayedExecutor(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
+                    return CompletableFuture.<Void>supplyAsync(() -> null, later)
+                            .thenCompose(none -> attempt(author, derive, backoff));
                 })
                 .thenCompose(Function.identity());
-    }
-
-    private static Executor pause(int attempt) {
-        long millis = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(attempt, 6));
-        return CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS);
     }
 
     /**

@@ -1,11 +1,12 @@
 package io.zitipekko.command.application;
 
 import io.zitipekko.actors.router.tunnel.config.AppData;
-import io.zitipekko.sdk.Backoff;
-import io.zitipekko.sdk.Waiting;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.transport.refusal.RefusalLimiter;
+import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -20,15 +21,15 @@ final class ProxiedService {
 
     private final Applications app;
     private final String name;
-    private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
-    private final Waiting waiting;
+    private final Backoff backoff = new Backoff(Backoff.Policy.doubling(Duration.ofSeconds(1), Duration.ofSeconds(30))
+            .with(Backoff.Jitter.SHORTEN));
+    private final LogOnce retrying = new LogOnce();
     /** A program may try again at once, for as long as its service has no host. */
     private final RefusalLimiter failures = RefusalLimiter.everyMinute();
 
     ProxiedService(Applications app, String name) {
         this.app = app;
         this.name = name;
-        this.waiting = new Waiting(LOG, "service '" + name + "' cannot be offered");
     }
 
     /** Logs that the service is available. While the identity cannot dial it, logs the reason and tries again. */
@@ -45,7 +46,9 @@ final class ProxiedService {
                         LOG.info("service {} is offered at {}", name, TlsPeer.text(port));
                         return;
                     }
-                    waiting.because(failure);
+                    retrying.log(
+                            LOG::warn,
+                            "service '" + name + "' cannot be offered, retrying: " + Explanation.of(failure));
                     app.system()
                             .scheduler()
                             .scheduleOnce(

@@ -7,6 +7,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.LocalInterface;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.retry.Backoff;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -103,11 +104,12 @@ public final class LinkSection {
         return groups.isEmpty() ? List.of("default") : groups;
     }
 
-    private static RouterSettings.Backoff backoff(Optional<Section> section, RouterSettings.Backoff d) {
-        return section.map(s -> new RouterSettings.Backoff(
+    private static Backoff.Policy backoff(Optional<Section> section, Backoff.Policy d) {
+        return section.map(s -> new Backoff.Policy(
                         s.duration("minRetryInterval").orElse(d.min()),
                         s.duration("maxRetryInterval").orElse(d.max()),
-                        s.decimal("retryBackoffFactor", 1, 100).orElse(d.factor())))
+                        s.decimal("retryBackoffFactor", 1, 100).orElse(d.factor()),
+                        d.jitter()))
                 .orElse(d);
     }
 

@@ -3,7 +3,7 @@ package io.zitipekko.node.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.AgentAccess;
-import io.zitipekko.transport.identity.DailyWarning;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.GoDuration;
@@ -42,7 +42,7 @@ public final class AgentSocket implements AutoCloseable {
     private final Folders folders;
     private final Duration tryAgain;
     private final MemberCalls calls;
-    private final DailyWarning unusable = new DailyWarning(Clock.systemUTC(), LOG::warn);
+    private final LogOnce unusable = LogOnce.daily(Clock.systemUTC());
     private @Nullable Listener door;
     private boolean closed;
 
@@ -86,9 +86,11 @@ public final class AgentSocket implements AutoCloseable {
             thread(() -> accept(socket), "agent").start();
             keepLater(folder, socket);
         } catch (IOException e) {
-            unusable.because("'" + ProgramName.typed()
-                    + " agent' commands cannot reach this controller, because the agent socket cannot be created"
-                    + " in the temp folder: " + Explanation.of(e));
+            unusable.log(
+                    LOG::warn,
+                    "'" + ProgramName.typed()
+                            + " agent' commands cannot reach this controller, because the agent socket cannot be created"
+                            + " in the temp folder: " + Explanation.of(e));
             CompletableFuture.delayedExecutor(tryAgain.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(this::begin);
         }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
-import io.zitipekko.sdk.Waiting;
 import io.zitipekko.transport.identity.pem.WholeFile;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class CircuitsFile implements AutoCloseable {
 
     private final Path file;
     private final KnownCircuits circuits;
-    private final Waiting waiting;
+    private final LogOnce retrying = new LogOnce();
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "circuits-file");
         thread.setDaemon(true);
@@ -71,7 +71,6 @@ final class CircuitsFile implements AutoCloseable {
     private CircuitsFile(Path file, KnownCircuits circuits) {
         this.file = file;
         this.circuits = circuits;
-        this.waiting = new Waiting(LOG, file + " cannot be written");
     }
 
     /** Restores the circuits, and writes them from now on when they have changed. Blocks. */
@@ -172,9 +171,11 @@ final class CircuitsFile implements AutoCloseable {
             }
             damaged = false;
             written = now;
-            waiting.over(file + " is writable again");
+            if (retrying.clear()) {
+                LOG.info("{} is writable again", file);
+            }
         } catch (IOException | RuntimeException e) {
-            waiting.because(e);
+            retrying.log(LOG::warn, file + " cannot be written, retrying: " + Explanation.of(e));
         }
     }
 

@@ -5,11 +5,11 @@ import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.pki.IssuedCertificate;
 import io.zitipekko.pki.PkiException;
 import io.zitipekko.transport.identity.CertificateNames;
-import io.zitipekko.transport.identity.DailyWarning;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import java.nio.file.Path;
@@ -48,7 +48,8 @@ final class ControllerCertificates {
     private final X509Certificate signer;
     private final Supplier<Collection<Ca>> thirdParties;
     private final Clock clock;
-    private final DailyWarning warning;
+    private final Consumer<String> log;
+    private final LogOnce warning;
 
     /**
      * @param thirdParties the authorities in the model
@@ -62,7 +63,8 @@ final class ControllerCertificates {
         this.signer = file.settings().trust().signer().certificate();
         this.thirdParties = thirdParties;
         this.clock = clock;
-        this.warning = new DailyWarning(clock, log);
+        this.log = log;
+        this.warning = LogOnce.daily(clock);
     }
 
     /** Renews a certificate that is due, and warns if one ends soon. */
@@ -100,9 +102,9 @@ final class ControllerCertificates {
             }
         }
         if (ending.isEmpty()) {
-            warning.over();
+            warning.clear();
         } else {
-            warning.because(String.join("; ", ending));
+            warning.log(log, String.join("; ", ending));
         }
     }
 

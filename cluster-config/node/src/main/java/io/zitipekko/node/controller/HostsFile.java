@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.fabric.peer.FabricUpdate;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import io.zitipekko.actors.controller.fabric.peer.TerminatorUpdate;
-import io.zitipekko.sdk.Waiting;
 import io.zitipekko.transport.identity.pem.WholeFile;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ final class HostsFile implements AutoCloseable {
 
     private final Path file;
     private final KnownHosts hosts;
-    private final Waiting waiting;
+    private final LogOnce retrying = new LogOnce();
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "hosts-file");
         thread.setDaemon(true);
@@ -54,7 +54,6 @@ final class HostsFile implements AutoCloseable {
     private HostsFile(Path file, KnownHosts hosts) {
         this.file = file;
         this.hosts = hosts;
-        this.waiting = new Waiting(LOG, file + " cannot be written");
         this.written = Files.exists(file) ? UNKNOWN : 0;
     }
 
@@ -132,9 +131,11 @@ final class HostsFile implements AutoCloseable {
                 }
             });
             written = now;
-            waiting.over(file + " is writable again");
+            if (retrying.clear()) {
+                LOG.info("{} is writable again", file);
+            }
         } catch (IOException | RuntimeException e) {
-            waiting.because(e);
+            retrying.log(LOG::warn, file + " cannot be written, retrying: " + Explanation.of(e));
         }
     }
 

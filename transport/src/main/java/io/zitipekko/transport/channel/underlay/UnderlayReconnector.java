@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the wanted number of underlays of a dialed channel up. Dials one at a time, with the delays of
- * {@link DialBackOff}. Thread-safe.
+ * {@link DialSchedule}. Thread-safe.
  */
 final class UnderlayReconnector implements UnderlaySupply {
     private static final Logger log = LoggerFactory.getLogger(UnderlayReconnector.class);
@@ -27,7 +27,7 @@ final class UnderlayReconnector implements UnderlaySupply {
     private final ChannelDial spec;
     private final Map<String, Integer> wanted;
     private final Function<String, CompletionStage<UnderlayInfo>> dial;
-    private final DialBackOff backOff;
+    private final DialSchedule schedule;
     private final long startAt;
 
     private final Map<Long, Long> upSince = new HashMap<>();
@@ -49,7 +49,7 @@ final class UnderlayReconnector implements UnderlaySupply {
         this.spec = spec;
         this.wanted = wanted;
         this.dial = dial;
-        this.backOff = new DialBackOff(spec.kind().stableAfter(), spec.kind().minDialGap());
+        this.schedule = new DialSchedule(spec.kind().stableAfter(), spec.kind().minDialGap());
         this.startAt = System.nanoTime() + spec.options().startupDelay().toNanos();
     }
 
@@ -62,7 +62,7 @@ final class UnderlayReconnector implements UnderlaySupply {
         upSince.entrySet().removeIf(up -> {
             boolean lost = !ids.contains(up.getKey());
             if (lost) {
-                backOff.lost(up.getValue(), time);
+                schedule.lost(up.getValue(), time);
             }
             return lost;
         });
@@ -96,7 +96,7 @@ final class UnderlayReconnector implements UnderlaySupply {
         }
         dialing = true;
         long now = System.nanoTime();
-        Duration delay = backOff.delay(now);
+        Duration delay = schedule.delay(now);
         Duration start = Duration.ofNanos(Math.max(0, startAt - now));
         timer = system.classicSystem()
                 .scheduler()
@@ -114,7 +114,7 @@ final class UnderlayReconnector implements UnderlaySupply {
                 dialing = false;
                 return;
             }
-            backOff.dialing(System.nanoTime());
+            schedule.dialing(System.nanoTime());
         }
         dial.apply(type).whenComplete(this::dialed);
     }
@@ -122,11 +122,11 @@ final class UnderlayReconnector implements UnderlaySupply {
     private synchronized void dialed(@Nullable UnderlayInfo joined, @Nullable Throwable failure) {
         dialing = false;
         if (joined == null) {
-            backOff.failed();
+            schedule.failed();
             log.debug("additional underlay to {} failed", spec.address(), failure);
         } else {
             // The group has reported the new underlay, and perhaps its end, before this call.
-            backOff.succeeded(System.nanoTime());
+            schedule.succeeded(System.nanoTime());
         }
         plan();
     }

@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.List;
@@ -29,8 +30,7 @@ public final class Deletions<M> {
     private final Model model;
     private final String what;
     private boolean underWay;
-    /** Whether the log has a warning about the current failures. */
-    private boolean warned;
+    private final LogOnce warning = new LogOnce();
     /** The planned retry. A new batch cancels it. */
     private @Nullable Cancellable retry;
 
@@ -71,11 +71,10 @@ public final class Deletions<M> {
         Throwable cause = failure == null ? null : Cause.of(failure);
         if (cause == null
                 || cause instanceof ModelException refusal && refusal.kind() == ModelException.Kind.NOT_FOUND) {
-            warned = false;
+            warning.clear();
             return true;
         }
-        if (!warned) {
-            warned = true;
+        if (warning.isDue()) {
             context.getLog().warn("could not delete {}, retrying: {}", what, cause.toString());
         }
         retry = context.scheduleOnce(RETRY, context.getSelf(), again);

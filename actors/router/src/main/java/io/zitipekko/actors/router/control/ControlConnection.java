@@ -3,7 +3,6 @@ package io.zitipekko.actors.router.control;
 import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.Registration;
-import io.zitipekko.actors.router.RepeatedFailure;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelDial;
@@ -12,12 +11,13 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.hello.HandshakeException;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the control channel to the controller at one address open. Dials, passes received messages to
- * {@link ControlMessages}, and dials again whenever the channel is lost, with the pauses of {@link ReconnectDelay}.
+ * {@link ControlMessages}, and dials again whenever the channel is lost, with a backoff.
  * Links, circuits and hosted terminators continue meanwhile. {@link Controllers} starts this actor and restarts it
  * after a failure.
  *
@@ -63,16 +63,33 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
     /** Time in which a controller can return at the address where it was connected. */
     private static final Duration SPARE_WAIT = Duration.ofSeconds(2);
 
+    /** A restarted controller is back within seconds, and opens no circuit until its routers have reconnected. */
+    private static final Backoff.Policy EAGER =
+            new Backoff.Policy(Duration.ofMillis(50), Duration.ofMillis(250), 1.5, Backoff.Jitter.SPREAD);
+
+    private static final Duration EAGER_FOR = Duration.ofSeconds(30);
+
+    /** At most 45 seconds with jitter: a controller that returns after hours needs its routers soon, too. */
+    private static final Backoff.Policy PATIENT =
+            new Backoff.Policy(EAGER.min(), Duration.ofSeconds(30), 1.5, Backoff.Jitter.SPREAD);
+
+    /** A channel that closes sooner was probably refused, so the next dial waits. */
+    private static final Duration SHORT_LIFE = Duration.ofSeconds(10);
+
+    private static final Backoff.Policy AFTER_SHORT_LIFE =
+            new Backoff.Policy(Duration.ofSeconds(1), Duration.ofSeconds(1), 1, Backoff.Jitter.SPREAD);
+
     private final TimerScheduler<Command> timers;
     private final TransportAddress address;
     private final Supplier<ChannelDial> dial;
     private final ControllerConnections connections;
     private final ControlMessages messages;
-    private final ReconnectDelay delay =
-            new ReconnectDelay(() -> ThreadLocalRandom.current().nextDouble());
     private final ControlDialer way;
-    private final RepeatedFailure repeated = new RepeatedFailure();
-    private int failures;
+    private final Backoff backoff = new Backoff(EAGER);
+    private final LogOnce warning = new LogOnce();
+    /** When the channel opened, or when the first dial after its loss failed. */
+    private long sinceNanos;
+
     /** Whether the controller at this address is connected over another one. */
     private boolean spare;
 
@@ -186,8 +203,8 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
     private Behavior<Command> onOpened(Opened m) {
         channel = m.channel();
         controller = m.controller();
-        failures = 0;
-        delay.opened(System.nanoTime());
+        backoff.reset();
+        sinceNanos = System.nanoTime();
         getContext().getLog().info("control channel to {} is up", address);
         return this;
     }
@@ -206,19 +223,38 @@ final class ControlConnection extends AbstractBehavior<ControlConnection.Command
             getContext().getSelf().tell(new Dial());
             return this;
         }
-        failures++;
-        if (repeated.isNews(failures, m.why())) {
-            getContext().getLog().warn("cannot connect to controller {} (attempt {}): {}", address, failures, m.why());
+        if (backoff.failures() == 0) {
+            sinceNanos = System.nanoTime();
         }
-        timers.startSingleTimer(new Dial(), delay.afterFailure(System.nanoTime()));
+        Duration delay = backoff.next(afterFailure(elapsed()));
+        if (warning.isDue(backoff.failures(), m.why())) {
+            getContext()
+                    .getLog()
+                    .warn("cannot connect to controller {} (attempt {}): {}", address, backoff.failures(), m.why());
+        }
+        timers.startSingleTimer(new Dial(), delay);
         return this;
     }
 
     private Behavior<Command> onLost(Lost m) {
         channel = null;
         getContext().getLog().warn("lost control channel to {}: {}", address, m.why());
-        timers.startSingleTimer(new Dial(), delay.afterLoss(System.nanoTime()));
+        timers.startSingleTimer(new Dial(), new Backoff(afterLoss(elapsed())).next());
         return this;
+    }
+
+    /** @param away time since the first of the failed dials */
+    static Backoff.Policy afterFailure(Duration away) {
+        return away.compareTo(EAGER_FOR) < 0 ? EAGER : PATIENT;
+    }
+
+    /** @param life how long the lost channel was open */
+    static Backoff.Policy afterLoss(Duration life) {
+        return life.compareTo(SHORT_LIFE) < 0 ? AFTER_SHORT_LIFE : EAGER;
+    }
+
+    private Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - sinceNanos);
     }
 
     private Behavior<Command> onStop() {

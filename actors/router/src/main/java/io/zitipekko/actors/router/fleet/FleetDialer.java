@@ -10,6 +10,7 @@ import io.zitipekko.transport.channel.ChannelDial;
 import io.zitipekko.transport.channel.ChannelDialer;
 import io.zitipekko.transport.channel.ChannelHandlerFactory;
 import io.zitipekko.transport.channel.underlay.UnderlayTransport;
+import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.tls.listener.CarriedTls;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,13 +29,12 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * dialed at its address, as without a fleet. Thread-safe.
  */
 public final class FleetDialer implements ControlDialer {
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    private static final Backoff.Policy RETRY = Backoff.Policy.doubling(Duration.ofSeconds(2), Duration.ofMinutes(5));
 
     private record Endpoint(ActorSystem<?> fleet, ActorRef<FleetEndpoint.Command> ref) {}
 
     /** A door through which no channel could be opened is not tried again until this time. */
-    private record Pause(Duration length, long untilNanos) {}
+    private record Pause(Backoff backoff, long untilNanos) {}
 
     private final ClassicActorSystemProvider router;
     private final FleetPort port;
@@ -63,9 +63,8 @@ public final class FleetDialer implements ControlDialer {
     /** Each failure doubles the pause, because each try costs the controller's present channel. */
     private void failed(ControllerId controller) {
         pauses.compute(controller, (id, last) -> {
-            Duration length = last == null ? FIRST_PAUSE : last.length().multipliedBy(2);
-            Duration next = length.compareTo(LONGEST_PAUSE) < 0 ? length : LONGEST_PAUSE;
-            return new Pause(next, System.nanoTime() + next.toNanos());
+            Backoff backoff = last == null ? new Backoff(RETRY) : last.backoff();
+            return new Pause(backoff, System.nanoTime() + backoff.next().toNanos());
         });
     }
 

@@ -13,6 +13,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -85,7 +86,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
     private boolean starting;
     private boolean asking;
     private boolean member;
-    private String warned = "";
+    private final LogOnce warning = new LogOnce();
     private long notBefore = System.nanoTime();
     private long lastDoor;
     private long nextMove = notBefore;
@@ -150,7 +151,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
         } else if (!doors.isEmpty()) {
             lastDoor = now;
         } else if (now - lastDoor > PATIENCE_NANOS) {
-            warn("no controller is reachable in the fleet's cluster: rejoining");
+            warning.log(LOG::warn, "no controller is reachable in the fleet's cluster: rejoining");
             end(running, PAUSE_NANOS);
         }
         return this;
@@ -172,8 +173,10 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
         asking = false;
         Message answer = m.answer();
         if (answer == null) {
-            warn("no controller advertises a fleet cluster, so this router keeps using regular control"
-                    + " channels: do the controllers' config files have a 'fleet' section?");
+            warning.log(
+                    LOG::warn,
+                    "no controller advertises a fleet cluster, so this router keeps using regular control"
+                            + " channels: do the controllers' config files have a 'fleet' section?");
             return this;
         }
         String text = answer.bodyText();
@@ -185,11 +188,13 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             places.add(text);
             start();
         } else if (!text.isEmpty()) {
-            warn("this router keeps using regular control channels: " + text);
+            warning.log(LOG::warn, "this router keeps using regular control channels: " + text);
             notBefore = System.nanoTime() + PAUSE_WITHOUT_ROOM_NANOS;
         } else {
-            warn("the controllers have no fleet cluster yet, so this router keeps using regular control"
-                    + " channels: do their config files have a 'fleet' section?");
+            warning.log(
+                    LOG::warn,
+                    "the controllers have no fleet cluster yet, so this router keeps using regular control"
+                            + " channels: do their config files have a 'fleet' section?");
         }
         return this;
     }
@@ -234,9 +239,11 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
         starting = false;
         ActorSystem<?> started = m.system();
         if (started == null) {
-            warn("cannot open fleet port " + port.address()
-                    + ", so this router keeps using regular control channels: "
-                    + (m.failure() == null ? "no reason" : Explanation.of(m.failure())));
+            warning.log(
+                    LOG::warn,
+                    "cannot open fleet port " + port.address()
+                            + ", so this router keeps using regular control channels: "
+                            + (m.failure() == null ? "no reason" : Explanation.of(m.failure())));
             notBefore = System.nanoTime() + 10 * PAUSE_NANOS;
             return this;
         }
@@ -266,8 +273,10 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             return this;
         }
         if (!m.answer().refusal().isEmpty()) {
-            warn("this router is falling back to regular control channels: "
-                    + m.answer().refusal());
+            warning.log(
+                    LOG::warn,
+                    "this router is falling back to regular control channels: "
+                            + m.answer().refusal());
             end(now, PAUSE_WITHOUT_ROOM_NANOS);
         } else if (m.answer().open()) {
             ControllerId controller = new ControllerId(m.answer().controller());
@@ -275,7 +284,7 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
             boolean usable = doors.open(controller, now, m.door());
             if (!member) {
                 member = true;
-                warned = "";
+                warning.clear();
                 LOG.info("this router is a member of the fleet's cluster at {}", port.address());
             }
             // Move one channel at a time, so that the router always has a controller if there are several.
@@ -305,13 +314,5 @@ public final class FleetMember extends AbstractBehavior<FleetMember.Command> {
         }
         member = false;
         return this;
-    }
-
-    /** Logs a reason once, until something changes. */
-    private void warn(String reason) {
-        if (!reason.equals(warned)) {
-            warned = reason;
-            LOG.warn("{}", reason);
-        }
     }
 }

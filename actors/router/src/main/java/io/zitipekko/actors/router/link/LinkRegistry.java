@@ -314,7 +314,7 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
         }
         TransportAddress tried = w.address();
         Duration pause = w.failed();
-        if (w.failedWithNews(m.why())) {
+        if (w.shouldLog(m.why())) {
             getContext()
                     .getLog()
                     .warn(

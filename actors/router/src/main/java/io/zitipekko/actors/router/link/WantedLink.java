@@ -1,9 +1,9 @@
 package io.zitipekko.actors.router.link;
 
-import io.zitipekko.actors.router.RepeatedFailure;
-import io.zitipekko.actors.router.RouterSettings.Backoff;
 import io.zitipekko.actors.router.RouterSettings.LinkDialer;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.retry.LogOnce;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  */
 final class WantedLink {
     private final LinkDialer dialer;
-    private final RandomGenerator chance;
+    private final Backoff backoff;
     private final String linkId = LinkIds.next();
     /** The addresses at which the peer offers this link. */
     private List<TransportAddress> addresses;
@@ -26,7 +26,7 @@ final class WantedLink {
     private boolean dialing;
     private int iteration;
     private int failures;
-    private final RepeatedFailure repeated = new RepeatedFailure();
+    private final LogOnce warning = new LogOnce();
     /**
      * Number of consecutive links that were lost soon after they came up. A peer that only closes its links is not
      * dialed again at once.
@@ -34,7 +34,6 @@ final class WantedLink {
     private int shortLives;
 
     private boolean settled;
-    private Duration delay = Duration.ZERO;
 
     /**
      * @param version version of the peer, as the controllers report it
@@ -45,7 +44,7 @@ final class WantedLink {
         this.addresses = addresses;
         this.address = addresses.get(0);
         this.version = version;
-        this.chance = chance;
+        this.backoff = new Backoff(dialer.healthy(), chance);
     }
 
     LinkDialer dialer() {
@@ -81,8 +80,8 @@ final class WantedLink {
     }
 
     /** Whether the last failed dial, with this reason, is worth a line in the log. */
-    boolean failedWithNews(String reason) {
-        return repeated.isNews(failures, reason);
+    boolean shouldLog(String reason) {
+        return warning.isDue(failures, reason);
     }
 
     /**
@@ -94,7 +93,7 @@ final class WantedLink {
         address = moved ? now.get(0) : address;
         version = nowVersion;
         healthy = true;
-        delay = Duration.ZERO;
+        backoff.reset();
         return moved;
     }
 
@@ -112,19 +111,7 @@ final class WantedLink {
         dialing = false;
         failures++;
         address = addresses.get((addresses.indexOf(address) + 1) % addresses.size());
-        Backoff backoff = healthy ? dialer.healthy() : dialer.unhealthy();
-        delay = clamp(
-                delay.isZero() ? backoff.min() : Duration.ofMillis((long) (delay.toMillis() * factor(backoff))),
-                backoff);
-        return delay;
-    }
-
-    private double factor(Backoff backoff) {
-        return Math.max(1, backoff.factor() + chance.nextDouble() - 0.5);
-    }
-
-    private static Duration clamp(Duration d, Backoff b) {
-        return d.compareTo(b.min()) < 0 ? b.min() : d.compareTo(b.max()) > 0 ? b.max() : d;
+        return backoff.next(healthy ? dialer.healthy() : dialer.unhealthy());
     }
 
     /** Records that the dial has succeeded. */
@@ -142,7 +129,7 @@ final class WantedLink {
         settled = true;
         shortLives = 0;
         failures = 0;
-        delay = Duration.ZERO;
+        backoff.reset();
     }
 
     /** Records the loss of the link. Returns the reason not to dial again at once; empty when there is none. */

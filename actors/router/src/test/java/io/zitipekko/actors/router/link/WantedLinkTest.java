@@ -2,7 +2,6 @@ package io.zitipekko.actors.router.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.router.RouterSettings.Backoff;
 import io.zitipekko.actors.router.RouterSettings.LinkDialer;
 import io.zitipekko.transport.address.TransportAddress;
 import java.time.Duration;
@@ -26,12 +25,12 @@ final class WantedLinkTest {
 
     @Test
     void failedDialsWaitLongerUpToTheMaximum() {
-        assertThat(fail()).isEqualTo(Backoff.HEALTHY.min());
+        assertThat(fail()).isEqualTo(LinkDialer.DEFAULT.healthy().min());
         assertThat(fail()).isEqualTo(Duration.ofMillis(7_500));
         for (int i = 0; i < 20; i++) {
             fail();
         }
-        assertThat(fail()).isEqualTo(Backoff.HEALTHY.max());
+        assertThat(fail()).isEqualTo(LinkDialer.DEFAULT.healthy().max());
         assertThat(link.iteration()).isEqualTo(23);
         assertThat(link.isDialing()).isFalse();
     }
@@ -50,7 +49,7 @@ final class WantedLinkTest {
     void dialsAnOfflineRouterRarely() {
         link.unhealthy();
 
-        assertThat(fail()).isEqualTo(Backoff.UNHEALTHY.min());
+        assertThat(fail()).isEqualTo(LinkDialer.DEFAULT.unhealthy().min());
         assertThat(link.lost("reset")).hasValueSatisfying(why -> assertThat(why).contains("reported down"));
     }
 
@@ -64,7 +63,7 @@ final class WantedLinkTest {
                 .as("it has not moved")
                 .isFalse();
 
-        assertThat(fail()).isEqualTo(Backoff.HEALTHY.min());
+        assertThat(fail()).isEqualTo(LinkDialer.DEFAULT.healthy().min());
     }
 
     @Test
@@ -95,7 +94,7 @@ final class WantedLinkTest {
         link.up();
         assertThat(link.lost("reset"))
                 .hasValueSatisfying(why -> assertThat(why).contains("soon after it came up", "reset"));
-        assertThat(link.failed()).isEqualTo(Backoff.HEALTHY.min());
+        assertThat(link.failed()).isEqualTo(LinkDialer.DEFAULT.healthy().min());
         link.up();
         assertThat(link.lost("reset")).isPresent();
         assertThat(link.failed()).as("the pauses grow").isEqualTo(Duration.ofMillis(7_500));
@@ -114,6 +113,6 @@ final class WantedLinkTest {
 
         assertThat(link.lost("reset")).isEmpty();
         assertThat(link.failures()).isZero();
-        assertThat(fail()).isEqualTo(Backoff.HEALTHY.min());
+        assertThat(fail()).isEqualTo(LinkDialer.DEFAULT.healthy().min());
     }
 }

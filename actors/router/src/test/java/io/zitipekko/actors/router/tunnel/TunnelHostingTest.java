@@ -110,7 +110,7 @@ final class TunnelHostingTest {
 
     @Test
     void theLogSaysOnceWhyAServiceIsNotHosted() {
-        Logger logger = (Logger) LoggerFactory.getLogger(Complaints.class);
+        Logger logger = (Logger) LoggerFactory.getLogger(TunnelHosting.class);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.list = new CopyOnWriteArrayList<>();
         lines.start();

@@ -5,7 +5,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
-import io.zitipekko.transport.identity.DailyWarning;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.security.PublicKey;
@@ -91,8 +91,8 @@ final class SignerKeys {
      */
     private final class Keys {
         private final ExternalJwtSigner signer;
-        private final DailyWarning warning = new DailyWarning(clock, LOG::warn);
-        private final DailyWarning skippedKeys = new DailyWarning(clock, LOG::warn);
+        private final LogOnce warning = LogOnce.daily(clock);
+        private final LogOnce skippedKeys = LogOnce.daily(clock);
         private Map<String, PublicKey> keys = Map.of();
         private Instant fetchedAt = Instant.EPOCH;
         private Instant triedAt = Instant.EPOCH;
@@ -161,11 +161,13 @@ final class SignerKeys {
                 List<String> skipped = new ArrayList<>();
                 Map<String, PublicKey> usable = PublicKeys.ofKeySet(download.get(address), skipped::add);
                 if (skipped.isEmpty()) {
-                    skippedKeys.over();
+                    skippedKeys.clear();
                 } else {
-                    skippedKeys.because("external JWT signer '" + signer.name() + "' (" + signer.id() + "): skipped "
-                            + skipped.size() + " of the keys at " + address + ", so their tokens are refused: "
-                            + String.join("; ", skipped.subList(0, Math.min(skipped.size(), NAMED_IN_LOG))));
+                    skippedKeys.log(
+                            LOG::warn,
+                            "external JWT signer '" + signer.name() + "' (" + signer.id() + "): skipped "
+                                    + skipped.size() + " of the keys at " + address + ", so their tokens are refused: "
+                                    + String.join("; ", skipped.subList(0, Math.min(skipped.size(), NAMED_IN_LOG))));
                 }
                 return usable;
             } catch (IOException e) {
@@ -180,18 +182,20 @@ final class SignerKeys {
             } else {
                 keys = fetched;
                 fetchedAt = clock.instant();
-                warning.over();
+                warning.clear();
             }
             return null;
         }
 
         private void warn(Throwable failure) {
-            warning.because("external JWT signer '" + signer.name() + "' (" + signer.id() + "): no keys"
-                    + (signer.jwksEndpoint() == null ? "" : " from " + signer.jwksEndpoint())
-                    + ", so its tokens may be refused: "
-                    + (failure instanceof TimeoutException
-                            ? "no complete response in time"
-                            : SystemRoots.explained(failure)));
+            warning.log(
+                    LOG::warn,
+                    "external JWT signer '" + signer.name() + "' (" + signer.id() + "): no keys"
+                            + (signer.jwksEndpoint() == null ? "" : " from " + signer.jwksEndpoint())
+                            + ", so its tokens may be refused: "
+                            + (failure instanceof TimeoutException
+                                    ? "no complete response in time"
+                                    : SystemRoots.explained(failure)));
         }
     }
 }

@@ -9,13 +9,14 @@ import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.tls.PeerTrust;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -35,7 +36,7 @@ final class ControllersOnly extends PeerTrust {
     private final Supplier<Identity> identity;
     private final String trustDomain;
     private final RemovedMembers former;
-    private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
+    private final LogOnce warning = LogOnce.every(QUIET, InstantSource.system());
 
     ControllersOnly(Supplier<Identity> identity, String trustDomain, RemovedMembers former) {
         this.identity = identity;
@@ -86,9 +87,7 @@ final class ControllersOnly extends PeerTrust {
     }
 
     private CertificateException refused(CertificateException reason) {
-        long now = System.nanoTime();
-        long next = nextWarning.get();
-        if (now - next >= 0 && nextWarning.compareAndSet(next, now + QUIET.toNanos())) {
+        if (warning.isDue()) {
             LOG.warn("cluster port refused a peer: {}", PlainText.of(String.valueOf(reason.getMessage())));
         }
         return reason;

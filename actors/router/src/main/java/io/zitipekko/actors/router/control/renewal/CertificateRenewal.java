@@ -4,9 +4,10 @@ import io.zitipekko.actors.router.CertificateFiles;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.actors.router.control.ControlMessages;
 import io.zitipekko.actors.router.control.ControllerConnections;
-import io.zitipekko.transport.identity.DailyWarning;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;
+import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -37,8 +38,7 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
     /** Certificates of a few weeks are renewed this early, too. */
     private static final Duration LEAST_BEFORE_END = Duration.ofDays(7);
 
-    private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
-    private static final Duration LONGEST_RETRY = Duration.ofHours(1);
+    private static final Backoff.Policy RETRY = Backoff.Policy.doubling(Duration.ofMinutes(1), Duration.ofHours(1));
 
     /** Messages of this actor. */
     public sealed interface Command {}
@@ -62,10 +62,10 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
     private final ControllerConnections controllers;
     private final RenewalExchange exchange;
     private final InstantSource clock;
-    private final DailyWarning warning;
+    private final LogOnce warning;
+    private final Backoff backoff = new Backoff(RETRY);
     private boolean busy;
     private boolean waiting;
-    private Duration pause = FIRST_RETRY;
     private @Nullable Instant renewedAt;
 
     private CertificateRenewal(
@@ -83,7 +83,7 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
         this.controllers = controllers;
         this.exchange = exchange;
         this.clock = clock;
-        this.warning = new DailyWarning(clock, LOG::warn);
+        this.warning = LogOnce.daily(clock);
         ActorRef<Command> self = context.getSelf();
         controllers.onChange(controller -> self.tell(new Look()));
         timers.startTimerWithFixedDelay(
@@ -126,7 +126,8 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
         Instant end = endOf(first);
         if (controllers.connected().isEmpty()) {
             invalidity(first, now)
-                    .ifPresent(reason -> warning.because("the certificates of router " + settings.id() + " " + reason));
+                    .ifPresent(reason ->
+                            warning.log(LOG::warn, "the certificates of router " + settings.id() + " " + reason));
         }
         if (busy || waiting || controllers.connected().isEmpty()) {
             return this;
@@ -210,26 +211,28 @@ public final class CertificateRenewal extends AbstractBehavior<CertificateRenewa
         busy = false;
         Instant end = endOf(firstToEnd());
         if (m.renewed()) {
-            pause = FIRST_RETRY;
+            backoff.reset();
             renewedAt = clock.instant();
-            warning.over();
+            warning.clear();
             LOG.info("router certificates renewed, valid until {}", end);
             if (!clock.instant().isBefore(end.minus(LEAST_BEFORE_END))) {
-                warning.because("the new certificates already expire at " + end
-                        + ", together with the controller's signing CA: renew that CA");
+                warning.log(
+                        LOG::warn,
+                        "the new certificates already expire at " + end
+                                + ", together with the controller's signing CA: renew that CA");
             }
             return this;
         }
         Throwable failure = cause(m.failure());
-        warning.because("router certificates expire at " + end + ", and renewal failed: " + failure.getMessage());
+        warning.log(
+                LOG::warn, "router certificates expire at " + end + ", and renewal failed: " + failure.getMessage());
         if (failure instanceof RenewalExchange.NotIssuedException) {
             // OpenZiti's controllers know a router by the certificate of its connection. A connection from before the
             // last renewal must therefore be opened again. Links and circuits continue meanwhile.
             controllers.reconnect("the router's certificate has been renewed");
         }
         waiting = true;
-        timers.startSingleTimer(new Retry(), pause);
-        pause = pause.multipliedBy(2).compareTo(LONGEST_RETRY) < 0 ? pause.multipliedBy(2) : LONGEST_RETRY;
+        timers.startSingleTimer(new Retry(), backoff.next());
         return this;
     }
 

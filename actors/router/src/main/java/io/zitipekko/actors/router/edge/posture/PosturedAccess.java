@@ -14,11 +14,11 @@ import io.zitipekko.actors.router.edge.session.ServiceAccess;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.DevicePosture;
 import io.zitipekko.transport.edge.proto.PostureResponses;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -39,14 +39,14 @@ public final class PosturedAccess implements ServiceAccess {
     private final RouterDataModel model;
     private final Clock clock;
     private final DevicePostures devices;
-    /** The time of the last warning, in milliseconds. */
-    private final AtomicLong warnedAt = new AtomicLong();
+    private final LogOnce warning;
 
     private final AtomicReference<ActorRef<PostureGuard.Command>> guard = new AtomicReference<>();
 
     public PosturedAccess(RouterDataModel model, Clock clock) {
         this.model = model;
         this.clock = clock;
+        this.warning = LogOnce.every(WARN_EVERY, clock);
         this.devices = new DevicePostures(new TotpTokens(model, clock), clock);
     }
 
@@ -82,12 +82,6 @@ public final class PosturedAccess implements ServiceAccess {
     /** The present state of the session's device. */
     public Posture posture(EdgeSession session) {
         return new Posture(devices.device(session), clock.instant());
-    }
-
-    private boolean mayWarn() {
-        long now = clock.millis();
-        long last = warnedAt.get();
-        return now - last >= WARN_EVERY.toMillis() && warnedAt.compareAndSet(last, now);
     }
 
     private void tell(PostureGuard.Command command) {
@@ -128,7 +122,7 @@ public final class PosturedAccess implements ServiceAccess {
                 tell(new PostureGuard.Changed(session));
             }
         }
-        if (outcome == DevicePostures.Outcome.TOO_MUCH && mayWarn()) {
+        if (outcome == DevicePostures.Outcome.TOO_MUCH && warning.isDue()) {
             LOG.warn(
                     "{}: its posture report exceeds the memory limit ({} bytes per device, {} in total),"
                             + " so the device is treated as having no posture data. Other devices may be affected"

@@ -5,7 +5,6 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.router.ControllerPreference;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.router.edge.host.TerminatorRemovals;
-import io.zitipekko.actors.router.tunnel.Complaints;
 import io.zitipekko.actors.router.tunnel.TunnelParts;
 import io.zitipekko.actors.router.tunnel.config.HealthCheck;
 import io.zitipekko.actors.router.tunnel.health.Rank;
@@ -16,6 +15,8 @@ import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.EdgeError;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorResult;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelTerminatorResponseV2;
+import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,7 +85,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     private static final int SHARE_OF_PAUSES = 10;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final Backoff.Policy RETRY = Backoff.Policy.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
     private static final int MAX_IN_FLIGHT = 64;
     /** A controller that fails may forget the changes of its last seconds, so they are announced as new. */
     private static final Duration REMEMBERED_AFTER = Duration.ofSeconds(30);
@@ -109,8 +110,8 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
 
         boolean asked;
         boolean established;
-        Duration pause = Duration.ofSeconds(1);
-        String complaint = "";
+        final Backoff backoff = new Backoff(RETRY);
+        final LogOnce refusal = new LogOnce();
         /** Its health checks. */
         Object round = new Object();
 
@@ -148,7 +149,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     private final Map<Place, Hosting> hostings = new HashMap<>();
     private final Map<String, Hosting> byId = new HashMap<>();
     private final ArrayDeque<String> waiting = new ArrayDeque<>();
-    private final Complaints complaints = new Complaints();
+    private final LogOnce unusable = new LogOnce();
     private boolean modelKnown;
     /** Whether the controllers let this router neither host nor dial. */
     private boolean idle;
@@ -237,7 +238,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
                     + " edge-router NAME --tunneler-enabled), or the router or its identity is disabled");
         }
         idle = nowIdle;
-        complaints.tell(wanted.unusable());
+        unusable.logNew(LOG::warn, wanted.unusable());
         // A router with very many services must not compare all the time. But a lost right must count soon.
         long took = System.nanoTime() - start;
         settling = Duration.ofNanos(
@@ -309,7 +310,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     private Behavior<Command> onControllerConnected() {
         removals.tell(TerminatorRemovals.Again.INSTANCE);
         byId.forEach((id, hosting) -> {
-            hosting.pause = Duration.ofSeconds(1);
+            hosting.backoff.reset();
             announce(id);
         });
         return this;
@@ -394,8 +395,8 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
             show(hosting);
             announced.refusal().ifPresentOrElse(reason -> refused(hosting, reason), () -> {
                 hosting.confirm(announced.rank(), parts.clock().instant());
-                hosting.complaint = "";
-                hosting.pause = Duration.ofSeconds(1);
+                hosting.refusal.clear();
+                hosting.backoff.reset();
                 tellRank(hosting);
             });
         }
@@ -405,14 +406,11 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
 
     /** Tries again later, because policies for routers may change, and a router does not hear of them. */
     private void refused(Hosting hosting, String reason) {
-        if (!parts.controllers().connected().isEmpty() && !reason.equals(hosting.complaint)) {
-            hosting.complaint = reason;
+        if (!parts.controllers().connected().isEmpty() && hosting.refusal.isDue(reason)) {
             LOG.warn("{} has no terminator yet, retrying: {}", hosting.terminator, reason);
         }
         String id = hosting.terminator.id();
-        timers.startSingleTimer(id, new Again(id), hosting.pause);
-        Duration next = hosting.pause.multipliedBy(2);
-        hosting.pause = next.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : next;
+        timers.startSingleTimer(id, new Again(id), hosting.backoff.next());
     }
 
     private void tellRank(Hosting hosting) {

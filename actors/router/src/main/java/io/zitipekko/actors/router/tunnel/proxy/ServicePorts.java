@@ -2,9 +2,9 @@ package io.zitipekko.actors.router.tunnel.proxy;
 
 import io.zitipekko.actors.router.RouterSettings.ServicePort;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
-import io.zitipekko.actors.router.tunnel.Complaints;
 import io.zitipekko.actors.router.tunnel.OpenCircuits;
 import io.zitipekko.actors.router.tunnel.TunnelParts;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
     private final TunnelParts parts;
     private final OpenCircuits circuits;
     private final ServiceDials dials;
-    private final Complaints complaints = new Complaints();
+    private final LogOnce unusable = new LogOnce();
     /** The open ports. Those that are being opened or closed have no value. */
     private final Map<ServicePort, Optional<OpenPort>> ports = new HashMap<>();
     /** The last reason of each port that could not be opened. */
@@ -109,7 +109,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
         wanted = WantedPorts.of(parts);
         dials.follow(wanted.dialable());
         circuits.keepOnly(wanted.dialable().keySet(), "dial access lost");
-        complaints.tell(wanted.unusable());
+        unusable.logNew(LOG::warn, wanted.unusable());
         failures.keySet().retainAll(wanted.ports());
         Map.copyOf(ports).forEach((port, open) -> {
             if (!wanted.ports().contains(port)) {

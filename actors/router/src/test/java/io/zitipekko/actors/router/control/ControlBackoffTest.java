@@ -1,0 +1,58 @@
+package io.zitipekko.actors.router.control;
+
+import static io.zitipekko.actors.router.control.ControlConnection.afterFailure;
+import static io.zitipekko.actors.router.control.ControlConnection.afterLoss;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.transport.retry.Backoff;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+final class ControlBackoffTest {
+    // Random bits, and the number from 0 to 1 that they give.
+    private static final long LOWEST = 0;
+    private static final long MIDDLE = Long.MIN_VALUE;
+    private static final long HIGHEST = -1;
+
+    /** The last delay when all dials fail for this long. */
+    private static Duration delayAfter(Duration outage, long random) {
+        Backoff backoff = new Backoff(afterFailure(Duration.ZERO), () -> random);
+        Duration last = backoff.next();
+        for (Duration away = last; away.compareTo(outage) < 0; away = away.plus(last)) {
+            last = backoff.next(afterFailure(away));
+        }
+        return last;
+    }
+
+    @Test
+    void findsARestartedControllerWithinAQuarterOfASecond() {
+        assertThat(new Backoff(afterLoss(Duration.ofHours(1)), () -> MIDDLE).next())
+                .isEqualTo(Duration.ofMillis(50));
+        assertThat(delayAfter(Duration.ofSeconds(5), MIDDLE)).isEqualTo(Duration.ofMillis(250));
+        assertThat(delayAfter(Duration.ofSeconds(25), MIDDLE)).isEqualTo(Duration.ofMillis(250));
+    }
+
+    @Test
+    void triesAnAbsentControllerLessAndLessOften() {
+        assertThat(delayAfter(Duration.ofSeconds(40), MIDDLE))
+                .isBetween(Duration.ofMillis(500), Duration.ofSeconds(10));
+        assertThat(delayAfter(Duration.ofMinutes(5), MIDDLE)).isEqualTo(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void aControllerThatReturnsAfterHoursHasItsRoutersWithinThreeQuartersOfAMinute() {
+        assertThat(delayAfter(Duration.ofHours(5), HIGHEST)).isBetween(Duration.ofSeconds(44), Duration.ofSeconds(45));
+    }
+
+    @Test
+    void waitsBeforeRetryingAControllerThatClosesAtOnce() {
+        assertThat(new Backoff(afterLoss(Duration.ofMillis(100)), () -> MIDDLE).next())
+                .isEqualTo(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void routersReconnectAtDifferentMoments() {
+        assertThat(delayAfter(Duration.ZERO, LOWEST)).isEqualTo(Duration.ofMillis(25));
+        assertThat(delayAfter(Duration.ZERO, HIGHEST)).isGreaterThan(Duration.ofMillis(74));
+    }
+}
