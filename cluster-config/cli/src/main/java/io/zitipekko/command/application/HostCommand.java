@@ -27,14 +27,10 @@ public final class HostCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Address of the server, e.g. localhost:80.")
     String address = "";
 
-    @Option(
-            names = {"-i", "--identity"},
-            required = true,
-            description = "Identity file.")
-    Path identity = Path.of("");
+    
 
     @Mixin
-    CredentialOptions proof = new CredentialOptions();
+    IdentityOptions identity = new IdentityOptions();
 
     @Override
     public Integer call() {
@@ -44,7 +40,7 @@ public final class HostCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new CommandFailure("'" + address + "' (expected: HOST:PORT, e.g. localhost:80)", e);
         }
-        Applications app = Applications.connect(identity, proof);
+        Applications app = identity.connect();
         HostTarget target = new HostTarget(app.system(), to);
         ServiceBinding binding = Foreground.await(app.ziti()
                 .bind(service, BindOptions.DEFAULTS.withKeepsTrying(true).withDecidesItself(true))

@@ -28,14 +28,10 @@ public final class ProxyCommand implements Callable<Integer> {
             description = "Service, and the local port to offer it at.")
     List<String> services = List.of();
 
-    @Option(
-            names = {"-i", "--identity"},
-            required = true,
-            description = "Identity file.")
-    Path identity = Path.of("");
+    
 
     @Mixin
-    CredentialOptions proof = new CredentialOptions();
+    IdentityOptions identity = new IdentityOptions();
 
     @Option(names = "--bind", description = "Local address to listen at (default: ${DEFAULT-VALUE}).")
     String bind = "127.0.0.1";
@@ -46,7 +42,7 @@ public final class ProxyCommand implements Callable<Integer> {
     public Integer call() {
         List<Offered> offers = new ArrayList<>();
         services.forEach(s -> offers.add(parse(s)));
-        Applications app = Applications.connect(identity, proof);
+        Applications app = identity.connect();
         for (Offered o : offers) {
             ProxiedService service = new ProxiedService(app, o.service());
             Tcp.ServerBinding bound = Foreground.await(Tcp.get(app.system())

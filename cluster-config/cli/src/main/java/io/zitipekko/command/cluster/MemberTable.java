@@ -1,5 +1,6 @@
 package io.zitipekko.command.cluster;
 
+import io.zitipekko.command.Table;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -10,24 +11,14 @@ import java.util.List;
  * checksum of all changes up to there, and its problem. The API tells neither number nor checksum.
  */
 final class MemberTable {
-    private static final List<String> HEAD = List.of(
-            "ID",
-            "ADDRESS",
-            "VOTER",
-            "LEADER",
-            "VERSION",
-            "CONNECTED",
-            "PREFERRED LEADER",
-            "CHANGE",
-            "CHECKSUM",
-            "NOTE");
+    
 
     private MemberTable() {}
 
     /** @param members a list with the fields of OpenZiti's {@code list-members} */
     static void print(JsonNode members, PrintStream out) {
-        List<List<String>> rows = new ArrayList<>(List.of(HEAD));
-        members.forEach(member -> rows.add(List.of(
+        Table table = new Table("ID", "ADDRESS", "VOTER", "LEADER", "VERSION", "CONNECTED", "PREFERRED LEADER", "CHANGE", "CHECKSUM", "NOTE");
+members.forEach(member -> table.add(
                 member.path("id").asText(),
                 member.path("address").asText(),
                 member.path("voter").asText(),
@@ -39,19 +30,7 @@ final class MemberTable {
                 member.path("preferredLeader").asText(),
                 member.path("index").asText("-"),
                 member.path("checksum").asText("-"),
-                member.path("note").asText(""))));
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int column = 0; column < row.size(); column++) {
-                int at = column;
-                int width = rows.stream()
-                        .mapToInt(one -> one.get(at).length())
-                        .max()
-                        .orElse(0);
-                line.append(row.get(column))
-                        .append(" ".repeat(width - row.get(column).length() + 2));
-            }
-            out.println(line.toString().stripTrailing());
-        }
+                member.path("note").asText("")));
+table.print(out);
     }
 }

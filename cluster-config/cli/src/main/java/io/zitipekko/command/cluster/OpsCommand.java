@@ -1,5 +1,7 @@
 package io.zitipekko.command.cluster;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -78,16 +80,14 @@ public final class OpsCommand {
 
     @Command(name = "list-members", aliases = "list", description = "List the controllers of the network.")
     static final class ListMembers implements Runnable {
-        @Option(
-                names = {"-j", "--output-json"},
-                description = "Print the controller's answer as JSON.")
-        boolean json;
+        @Mixin
+JsonOutput json = new JsonOutput();
 
         @Override
         public void run() {
             JsonNode members = send("GET", "list-members", null);
-            if (json) {
-                System.out.println(body().set("data", members).toPrettyString());
+            if (json.isRequested()) {
+json.printData(members);
             } else {
                 MemberTable.print(members, System.out);
             }

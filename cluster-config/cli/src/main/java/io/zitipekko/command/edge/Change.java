@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge;
 
+import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -25,10 +26,8 @@ public abstract class Change implements Runnable {
             description = "New name.")
     String newName = "";
 
-    @Option(
-            names = {"-j", "--output-json"},
-            description = "Print the controller's answer as JSON.")
-    boolean json;
+    @Mixin
+JsonOutput json = new JsonOutput();
 
     @Mixin
     Creation.Tags tags = new Creation.Tags();
@@ -72,23 +71,8 @@ public abstract class Change implements Runnable {
 
     /** Tells the user about the change. */
     protected void report(JsonNode answer, String collection) {
-        System.out.println(json ? answer.toPrettyString() : "changed " + Creation.one(collection) + " " + entity);
+        System.out.println(json.isRequested() ? answer.toPrettyString() : "changed " + Creation.one(collection) + " " + entity);
     }
 
-    /** The ids of entities that the user named, without empty texts; null if the user named none. */
-    protected static @Nullable List<String> ids(
-            ManagementClient client, String collection, @Nullable List<String> names) {
-        return names == null
-                ? null
-                : names.stream()
-                        .filter(name -> !name.isBlank())
-                        .map(name -> client.resolve(collection, name.strip()))
-                        .toList();
-    }
-
-    /** Roles as the API accepts them; null if the user gave none. */
-    protected static @Nullable List<String> roles(
-            ManagementClient client, String collection, @Nullable List<String> roles) {
-        return roles == null ? null : Creation.withIds(client, collection, roles);
-    }
+    
 }

@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge;
 
+import io.zitipekko.command.JwtOutput;
+import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
@@ -56,47 +58,35 @@ final class CreateCommand {
         Named named = new Named();
 
         @Mixin
-        Attributes attributes = new Attributes();
+        RoleAttributes attributes = new RoleAttributes();
 
         @Mixin
-        JwtFile jwt = new JwtFile();
+        JwtOutput jwt = new JwtOutput();
 
         @Option(
                 names = {"-t", "--tunneler-enabled"},
                 description = "Allow the router to run a tunneler.")
         boolean tunneler;
 
-        @Option(
-                names = "--cost",
-                description = "Cost of the router, 0 to 65535. Circuits take the path with the lowest total cost.")
-        int cost;
+        @Mixin
+RouterFields fields = new RouterFields();
 
-        @Option(names = "--no-traversal", description = "Use the router only as the first or last router of a circuit.")
-        boolean noTraversal;
+        
 
-        @Option(
-                names = "--disabled",
-                description = "Refuse the router's connections to controllers until it is enabled.")
-        boolean disabled;
+        
 
-        @Option(names = "--app-data", split = ",", paramLabel = "KEY=VALUE", description = "Any data for applications.")
-        Map<String, String> appData = new LinkedHashMap<>();
+        @Mixin
+AppData appData = new AppData();
 
         @Override
         public void run() {
-            jwt.requireWritable(this);
-            ObjectNode body = JSON.createObjectNode()
-                    .put("name", named.name)
-                    .put("isTunnelerEnabled", tunneler)
-                    .put("cost", cost)
-                    .put("noTraversal", noTraversal)
-                    .put("disabled", disabled);
-            body.set("roleAttributes", texts(attributes.attributes));
-            if (!appData.isEmpty()) {
-                appData.forEach(body.putObject("appData")::put);
-            }
+            prepare(jwt);
+            ObjectNode body = JSON.createObjectNode().put("name", named.name).put("isTunnelerEnabled", tunneler);
+fields.addTo(body);
+            body.set("roleAttributes", texts(attributes.orEmpty()));
+            appData.addTo(body);
             String id = create("edge-routers", body);
-            jwt.write(client().get("edge-routers/" + id).path("enrollmentJwt").asText(), this);
+            jwt.write(client().get("edge-routers/" + id).path("enrollmentJwt").asText(), this::say);
         }
     }
 
@@ -108,33 +98,22 @@ final class CreateCommand {
         Named named = new Named();
 
         @Mixin
-        JwtFile jwt = new JwtFile();
+        JwtOutput jwt = new JwtOutput();
 
-        @Option(
-                names = "--cost",
-                description = "Cost of the router, 0 to 65535. Circuits take the path with the lowest total cost.")
-        int cost;
+        @Mixin
+RouterFields fields = new RouterFields();
 
-        @Option(names = "--no-traversal", description = "Use the router only as the last router of a circuit.")
-        boolean noTraversal;
+        
 
-        @Option(
-                names = "--disabled",
-                description = "Refuse the router's connections to controllers until it is enabled.")
-        boolean disabled;
+        
 
         @Override
         public void run() {
-            jwt.requireWritable(this);
-            String id = create(
-                    "transit-routers",
-                    JSON.createObjectNode()
-                            .put("name", named.name)
-                            .put("cost", cost)
-                            .put("noTraversal", noTraversal)
-                            .put("disabled", disabled));
+            prepare(jwt);
+            ObjectNode body = JSON.createObjectNode().put("name", named.name);
+String id = create("transit-routers", fields.addTo(body).body());
             jwt.write(
-                    client().get("transit-routers/" + id).path("enrollmentJwt").asText(), this);
+                    client().get("transit-routers/" + id).path("enrollmentJwt").asText(), this::say);
         }
     }
 
@@ -144,50 +123,12 @@ final class CreateCommand {
         Named named = new Named();
 
         @Mixin
-        Attributes attributes = new Attributes();
+ServiceFields fields = new ServiceFields();
 
-        @Option(
-                names = {"-c", "--configs"},
-                split = ",",
-                description = "Configs of the service (names or ids).")
-        List<String> configs = List.of();
-
-        @Option(
-                names = {"-e", "--encryption"},
-                paramLabel = "on|off",
-                description = "Require end-to-end encryption (default: on).")
-        String encryption = "on";
-
-        @Option(
-                names = "--terminator-strategy",
-                description = "Choice between several hosts: smartrouting, weighted, random or sticky (default:"
-                        + " smartrouting).")
-        String strategy = "smartrouting";
-
-        @Option(
-                names = "--max-idle-time",
-                paramLabel = "DURATION",
-                description = "Close connections that carry no data for this time, e.g. 30m (default: never).")
-        String maxIdleTime = "0";
-
-        @Override
-        public void run() {
-            ManagementClient client = client();
-            ObjectNode body = JSON.createObjectNode()
-                    .put("name", named.name)
-                    .put("encryptionRequired", SwitchOption.read("--encryption", encryption))
-                    .put("terminatorStrategy", strategy);
-            long idle = DurationOption.read("--max-idle-time", maxIdleTime).toMillis();
-            if (idle > 0) {
-                body.put("maxIdleTimeMillis", idle);
-            }
-            body.set("roleAttributes", texts(attributes.attributes));
-            body.set(
-                    "configs",
-                    texts(configs.stream()
-                            .map(c -> client.resolve("configs", c))
-                            .toList()));
-            create("services", body);
+@Override
+public void run() {
+ObjectNode body = JSON.createObjectNode().put("name", named.name).put("encryptionRequired", true).put("terminatorStrategy", "smartrouting");
+create("services", fields.addTo(body, client()));
         }
     }
 
@@ -261,27 +202,17 @@ final class CreateCommand {
         @Parameters(index = "2", paramLabel = "ADDRESS", description = "Address of the server, e.g. tcp:localhost:80.")
         String address = "";
 
-        @Option(
-                names = "--binding",
-                description = "Part of the router that connects to the server (default: transport).")
-        String binding = "transport";
+        @Mixin
+TerminatorFields fields = new TerminatorFields();
 
         @Option(
                 names = "--identity",
                 description = "Name of this terminator, for clients that dial one of several by name.")
         String identity = "";
 
-        @Option(
-                names = {"-c", "--cost"},
-                description = "Cost, 0 to 65535. Dials prefer terminators with a low cost.")
-        int cost;
+        
 
-        @Option(
-                names = {"-p", "--precedence"},
-                converter = Choice.Precedence.class,
-                description =
-                        "Precedence: default, required or failed. Dials use required ones first and failed ones last.")
-        String precedence = "default";
+        
 
         @Override
         public void run() {
@@ -289,10 +220,8 @@ final class CreateCommand {
             ObjectNode body = JSON.createObjectNode()
                     .put("service", client.resolve("services", service))
                     .put("router", client.resolveRouter(router))
-                    .put("binding", binding)
-                    .put("address", address)
-                    .put("cost", cost)
-                    .put("precedence", precedence);
+                    .put("binding", "transport").put("address", address);
+fields.addTo(body);
             if (!identity.isEmpty()) {
                 body.put("identity", identity);
             }

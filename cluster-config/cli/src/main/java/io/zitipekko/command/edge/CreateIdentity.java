@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge;
 
+import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
@@ -24,11 +25,10 @@ final class CreateIdentity extends Creation.Tagged {
     @Nullable
     String second;
 
-    @Mixin
-    Attributes attributes = new Attributes();
+    
 
     @Mixin
-    JwtFile jwt = new JwtFile();
+    JwtOutput jwt = new JwtOutput();
 
     @Option(
             names = {"-A", "--admin"},
@@ -41,68 +41,37 @@ final class CreateIdentity extends Creation.Tagged {
             description = "Enroll with this user name and a password instead of a certificate.")
     String user = "";
 
-    @Option(
-            names = "--external-id",
-            description =
-                    "Name of the identity in tokens of identity providers and in certificates of other authorities.")
-    String externalId = "";
+    
 
-    @Option(
-            names = "--permissions",
-            split = ",",
-            description = "What the identity may administer, e.g. service,config.read (default: nothing).")
-    List<String> permissions = List.of();
+    
 
-    @Option(
-            names = {"-P", "--auth-policy"},
-            description = "Authentication policy (name or id; default: default).")
-    String authPolicy = "";
+    
 
-    @Option(
-            names = {"-p", "--default-hosting-precedence"},
-            converter = Choice.Precedence.class,
-            description = "Precedence of the services that it hosts: default, required or failed.")
-    String precedence = "";
+    
 
-    @Option(
-            names = {"-c", "--default-hosting-cost"},
-            description = "Cost of the services that it hosts, 0 to 65535.")
-    int cost;
+    
 
     @Mixin
-    Creation.ServiceHosting services = new Creation.ServiceHosting();
-
-    @Mixin
-    Creation.AppData appData = new Creation.AppData();
+    IdentityFields fields = new IdentityFields();
 
     @Override
     public void run() {
         String name = name();
-        jwt.requireWritable(this);
+        prepare(jwt);
         ManagementClient client = client();
         String method = user.isBlank() ? "ott" : "updb";
         ObjectNode body =
                 JSON.createObjectNode().put("name", name).put("type", "Default").put("isAdmin", admin);
-        body.set("roleAttributes", texts(attributes.attributes));
+        
         if (user.isBlank()) {
             body.putObject("enrollment").put(method, true);
         } else {
             body.putObject("enrollment").put(method, user.strip());
         }
-        if (!externalId.isEmpty()) {
-            body.put("externalId", externalId);
-        }
-        if (!permissions.isEmpty()) {
-            body.set("permissions", texts(permissions));
-        }
-        if (!authPolicy.isEmpty()) {
-            body.put("authPolicyId", client.resolve("auth-policies", authPolicy));
-        }
-        hosting(client, body);
-        appData.addTo(body);
-        String id = create("identities", body);
+        fields.ignoreEmpty();
+String id = create("identities", fields.addTo(body, client));
         JsonNode enrollment = client.get("identities/" + id).path("enrollment");
-        jwt.write(enrollment.path(method).path("jwt").asText(), this);
+        jwt.write(enrollment.path(method).path("jwt").asText(), this::say);
     }
 
     /** Guides for OpenZiti up to version 1.6 have the kind of identity before the name. It has no effect there either. */
@@ -116,13 +85,5 @@ final class CreateIdentity extends Creation.Tagged {
         return second;
     }
 
-    private void hosting(ManagementClient client, ObjectNode body) {
-        if (!precedence.isEmpty()) {
-            body.put("defaultHostingPrecedence", precedence);
-        }
-        if (cost != 0) {
-            body.put("defaultHostingCost", cost);
-        }
-        services.addTo(body, client);
-    }
+    
 }

@@ -19,9 +19,13 @@ abstract class CreatePolicy extends Creation.Tagged {
             description = "AnyOf: an entity needs one of the listed attributes. AllOf: it needs all (default: AnyOf).")
     String semantic = "AnyOf";
 
-    ObjectNode body() {
-        return JSON.createObjectNode().put("name", named.name).put("semantic", semantic);
-    }
+    void createPolicy(String collection, ObjectNode body, PolicyRoles... roles) {
+ManagementClient client = client();
+for (PolicyRoles each : roles) {
+each.addToNew(body, client);
+}
+create(collection, body.put("name", named.name).put("semantic", semantic));
+}
 
     @Command(name = "service-policy", aliases = "sp", description = "Allow identities to dial or to host services.")
     static final class OfServices extends CreatePolicy {
@@ -32,56 +36,32 @@ abstract class CreatePolicy extends Creation.Tagged {
                 description = "Dial: use services as client. Bind: host services.")
         String type = "";
 
-        @Option(
-                names = "--identity-roles",
-                split = ",",
-                description = "Identities by role attribute or name, e.g. #clients,@alice or #all.")
-        List<String> identities = List.of();
+        @Mixin
+PolicyRoles.Identities identities = new PolicyRoles.Identities();
 
-        @Option(
-                names = "--service-roles",
-                split = ",",
-                description = "Services by role attribute or name, e.g. #web,@mail or #all.")
-        List<String> services = List.of();
+        @Mixin
+PolicyRoles.Services services = new PolicyRoles.Services();
 
-        @Option(
-                names = {"-p", "--posture-check-roles"},
-                split = ",",
-                description = "Posture checks that the identity's device must pass, e.g. #managed.")
-        List<String> checks = List.of();
+        @Mixin
+PolicyRoles.PostureChecks checks = new PolicyRoles.PostureChecks();
 
         @Override
         public void run() {
-            ManagementClient client = client();
-            ObjectNode body = body().put("type", type);
-            body.set("identityRoles", roles(client, "identities", identities));
-            body.set("serviceRoles", roles(client, "services", services));
-            body.set("postureCheckRoles", roles(client, "posture-checks", checks));
-            create("service-policies", body);
+            createPolicy("service-policies", JSON.createObjectNode().put("type", type), identities, services, checks);
         }
     }
 
     @Command(name = "edge-router-policy", aliases = "erp", description = "Allow identities to connect to edge routers.")
     static final class OfEdgeRouters extends CreatePolicy {
-        @Option(
-                names = "--identity-roles",
-                split = ",",
-                description = "Identities by role attribute or name, e.g. #clients,@alice or #all.")
-        List<String> identities = List.of();
+        @Mixin
+PolicyRoles.Identities identities = new PolicyRoles.Identities();
 
-        @Option(
-                names = "--edge-router-roles",
-                split = ",",
-                description = "Edge routers by role attribute or name, e.g. #eu,@r1 or #all.")
-        List<String> routers = List.of();
+        @Mixin
+PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
 
         @Override
         public void run() {
-            ManagementClient client = client();
-            ObjectNode body = body();
-            body.set("identityRoles", roles(client, "identities", identities));
-            body.set("edgeRouterRoles", roles(client, "edge-routers", routers));
-            create("edge-router-policies", body);
+            createPolicy("edge-router-policies", JSON.createObjectNode(), identities, routers);
         }
     }
 
@@ -90,25 +70,15 @@ abstract class CreatePolicy extends Creation.Tagged {
             aliases = "serp",
             description = "Allow edge routers to carry services.")
     static final class OfServicesAtEdgeRouters extends CreatePolicy {
-        @Option(
-                names = "--service-roles",
-                split = ",",
-                description = "Services by role attribute or name, e.g. #web,@mail or #all.")
-        List<String> services = List.of();
+        @Mixin
+PolicyRoles.Services services = new PolicyRoles.Services();
 
-        @Option(
-                names = "--edge-router-roles",
-                split = ",",
-                description = "Edge routers by role attribute or name, e.g. #eu,@r1 or #all.")
-        List<String> routers = List.of();
+        @Mixin
+PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
 
         @Override
         public void run() {
-            ManagementClient client = client();
-            ObjectNode body = body();
-            body.set("serviceRoles", roles(client, "services", services));
-            body.set("edgeRouterRoles", roles(client, "edge-routers", routers));
-            create("service-edge-router-policies", body);
+            createPolicy("service-edge-router-policies", JSON.createObjectNode(), services, routers);
         }
     }
 }

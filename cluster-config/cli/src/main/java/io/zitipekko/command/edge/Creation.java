@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge;
 
+import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,10 +32,8 @@ public abstract class Creation implements Runnable {
     @Mixin
     Tags tags = new Tags();
 
-    @Option(
-            names = {"-j", "--output-json"},
-            description = "Print the controller's answer as JSON.")
-    boolean json;
+    @Mixin
+JsonOutput json = new JsonOutput();
 
     private PrintStream lines = System.out;
 
@@ -43,14 +43,7 @@ public abstract class Creation implements Runnable {
         public String name = "";
     }
 
-    /** The attributes by which policies select the new entity. */
-    public static final class Attributes {
-        @Option(
-                names = {"-a", "--role-attributes"},
-                split = ",",
-                description = "Role attributes, by which policies select it as #attribute.")
-        public List<String> attributes = List.of();
-    }
+    
 
     /** Free notes of administrators about an entity. */
     public static final class Tags {
@@ -80,69 +73,11 @@ public abstract class Creation implements Runnable {
         }
     }
 
-    /** The file for an enrollment token. */
-    public static final class JwtFile {
-        @Option(
-                names = {"-o", "--jwt-output-file"},
-                description = "Write the enrollment token to this file.")
-        Path file = Path.of("");
-
-        /**
-         * Call this before the entity is created. Otherwise a second attempt would fail, because its name would be taken.
-         *
-         * @param creation prints its lines so that they do not mix with the token
-         */
-        public void requireWritable(Creation creation) {
-            if (!file.toString().isEmpty()) {
-                PkiFolder.requireWritable(file);
-                creation.lines = TokenFile.linesBeside(file);
-            }
-        }
-
-        /** @param creation tells the user */
-        public void write(String jwt, Creation creation) {
-            if (!file.toString().isEmpty() && !jwt.isEmpty()) {
-                PkiFolder.write(file, jwt, "rw-------");
-                creation.say("enrollment token written to " + file);
-            }
-        }
-    }
-
     /** A creation that also accepts {@code -t} for tags, as OpenZiti's command line does. For edge routers it means the tunneler. */
     public abstract static class Tagged extends Creation {
         @Option(names = "-t", split = ",", paramLabel = "KEY=VALUE", description = "Same as --tags.")
         void tag(Map<String, String> more) {
             tags.tags.putAll(more);
-        }
-    }
-
-    /** Costs and precedences of single services that an identity hosts. */
-    public static final class ServiceHosting {
-        @Option(
-                names = "--service-costs",
-                split = ",",
-                paramLabel = "SERVICE=COST",
-                description = "Cost of single services, in place of the default.")
-        Map<String, Integer> serviceCosts = new LinkedHashMap<>();
-
-        @Option(
-                names = "--service-precedences",
-                split = ",",
-                paramLabel = "SERVICE=PRECEDENCE",
-                description = "Precedence of single services, in place of the default.")
-        Map<String, String> servicePrecedences = new LinkedHashMap<>();
-
-        /** Adds the fields that the user gave. */
-        public void addTo(ObjectNode body, ManagementClient client) {
-            if (!serviceCosts.isEmpty()) {
-                ObjectNode costs = body.putObject("serviceHostingCosts");
-                serviceCosts.forEach((service, each) -> costs.put(client.resolve("services", service), each));
-            }
-            if (!servicePrecedences.isEmpty()) {
-                ObjectNode each = body.putObject("serviceHostingPrecedences");
-                servicePrecedences.forEach((service, p) ->
-                        each.put(client.resolve("services", service), new Choice.Precedence().convert(p)));
-            }
         }
     }
 
@@ -169,9 +104,15 @@ public abstract class Creation implements Runnable {
         }
     }
 
-    /** Prints a line for people. Programs that asked for JSON get only JSON on standard output. */
+    /** Checks the token's file before the entity is created, and keeps messages out of it. */
+protected void prepare(JwtOutput jwt) {
+jwt.requireWritable();
+lines = jwt.messages();
+}
+
+/** Prints a line for people. Programs that asked for JSON get only JSON on standard output. */
     protected void say(String line) {
-        (json ? System.err : lines).println(line);
+        (json.isRequested() ? System.err : lines).println(line);
     }
 
     protected static ManagementClient client() {
@@ -211,8 +152,8 @@ public abstract class Creation implements Runnable {
         tags.addTo(body);
         JsonNode made = client().create(collection, body);
         String id = made.path("id").asText();
-        if (json) {
-            System.out.println(JSON.createObjectNode().set("data", made).toPrettyString());
+        if (json.isRequested()) {
+json.printData(made);
         } else {
             String name = body.path("name").asText("");
             say("created " + one(collection) + (name.isEmpty() ? "" : " " + name) + " with id " + id);
@@ -227,15 +168,5 @@ public abstract class Creation implements Runnable {
                 : collection.substring(0, collection.length() - 1);
     }
 
-    protected static ArrayNode roles(ManagementClient client, String collection, List<String> roles) {
-        return texts(withIds(client, collection, roles));
-    }
-
-    /** Replaces names in roles ({@code @name}) by ids, because the API accepts only ids. */
-    static List<String> withIds(ManagementClient client, String collection, List<String> roles) {
-        return roles.stream()
-                .map(String::strip)
-                .map(r -> r.startsWith("@") ? "@" + client.resolve(collection, r.substring(1)) : r)
-                .toList();
-    }
+    
 }

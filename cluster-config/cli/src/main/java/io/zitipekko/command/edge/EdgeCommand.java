@@ -1,5 +1,8 @@
 package io.zitipekko.command.edge;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Table;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.command.CommandFailure;
@@ -71,10 +74,8 @@ public final class EdgeCommand {
         @Parameters(index = "3", arity = "0..1", hidden = true)
         String ownFilter = "";
 
-        @Option(
-                names = {"-j", "--output-json"},
-                description = "Print the controller's answer as JSON.")
-        boolean json;
+        @Mixin
+JsonOutput json = new JsonOutput();
 
         /** Refuses a filter of several words without quotes, which looks like a list of one entity. */
         static void requireList(String filter, String owner, String ownFilter) {
@@ -93,33 +94,33 @@ public final class EdgeCommand {
             JsonNode answer = owner.isEmpty()
                     ? client.list(collection, filter)
                     : client.list(collection + "/" + client.resolve(collection, owner) + "/" + filter, ownFilter);
-            if (json) {
+            if (json.isRequested()) {
                 System.out.println(answer.toPrettyString());
                 return;
             }
-            List<List<String>> rows = new ArrayList<>();
+            
             if (answer.path("data").isObject()) {
                 // Such an answer, as that of 'summary', is one object and no list of entities.
-                rows.add(List.of("NAME", "VALUE"));
+                Table values = new Table("NAME", "VALUE");
                 answer.path("data")
                         .properties()
-                        .forEach(field -> rows.add(List.of(
-                                field.getKey(),
+                        .forEach(field -> values.add(field.getKey(),
                                 field.getValue().isValueNode()
                                         ? field.getValue().asText()
-                                        : field.getValue().toString())));
-                print(rows);
+                                        : field.getValue().toString()));
+values.print(System.out);
                 return;
             }
-            rows.add(List.of("ID", "NAME", "MORE"));
+            Table table = new Table("ID", "NAME", "MORE");
             for (JsonNode e : answer.path("data")) {
                 // Lists of role attributes have texts.
-                rows.add(
-                        e.isTextual()
-                                ? List.of("", e.asText(), "")
-                                : List.of(e.path("id").asText(), e.path("name").asText(""), summary(e)));
-            }
-            print(rows);
+                if (e.isTextual()) {
+table.add("", e.asText(), "");
+} else {
+table.add(e.path("id").asText(), e.path("name").asText(""), summary(e));
+}
+}
+table.print(System.out);
             JsonNode page = answer.path("meta").path("pagination");
             long shown = answer.path("data").size();
             long offset = page.path("offset").asLong();
@@ -182,21 +183,7 @@ public final class EdgeCommand {
             return String.join(" ", out);
         }
 
-        private static void print(List<List<String>> rows) {
-            int[] width = new int[rows.get(0).size()];
-            rows.forEach(r -> {
-                for (int i = 0; i < width.length; i++) {
-                    width[i] = Math.max(width[i], r.get(i).length());
-                }
-            });
-            rows.forEach(r -> {
-                StringBuilder line = new StringBuilder();
-                for (int i = 0; i < width.length; i++) {
-                    line.append(r.get(i)).append(" ".repeat(width[i] - r.get(i).length() + 2));
-                }
-                System.out.println(line.toString().stripTrailing());
-            });
-        }
+        
     }
 
     @Command(name = "delete", description = "Delete entities by name or id. Goes on after a name that does not exist.")

@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -25,10 +27,8 @@ final class PolicyAdvisorCommand {
     private PolicyAdvisorCommand() {}
 
     abstract static class Advice implements Runnable {
-        @Option(
-                names = {"-j", "--output-json"},
-                description = "Print the controller's answers as JSON.")
-        boolean json;
+        @Mixin
+JsonOutput json = new JsonOutput();
 
         @Option(
                 names = {"-q", "--quiet"},
@@ -58,7 +58,7 @@ final class PolicyAdvisorCommand {
                 List<JsonNode> others =
                         all(login, collection + "/" + one.path("id").asText() + "/" + partners);
                 others.forEach(other -> print(login, collection, one, other));
-                if (others.isEmpty() && !json) {
+                if (others.isEmpty() && !json.isRequested()) {
                     System.out.println("ERROR: " + one.path("name").asText() + "\n  - no service policy gives it "
                             + partners + "\n");
                 }
@@ -66,7 +66,7 @@ final class PolicyAdvisorCommand {
         }
 
         private void explain() {
-            if (!quiet && !json) {
+            if (!quiet && !json.isRequested()) {
                 System.out.println(
                         """
                         STATUS: identity (its edge routers) -> service (its edge routers) Common Routers: (online/all) Dial: Y or N Bind: Y or N
@@ -80,13 +80,11 @@ final class PolicyAdvisorCommand {
             JsonNode advice = login.get()
                     .get(IDENTITIES + "/" + identity.path("id").asText() + "/policy-advice/"
                             + service.path("id").asText());
-            System.out.println(
-                    json
-                            ? Creation.JSON
-                                    .createObjectNode()
-                                    .set("data", advice)
-                                    .toPrettyString()
-                            : result(advice, identity));
+            if (json.isRequested()) {
+json.printData(advice);
+} else {
+System.out.println(result(advice, identity));
+}
         }
 
         private static JsonNode one(Supplier<ManagementClient> login, String collection, String entity) {

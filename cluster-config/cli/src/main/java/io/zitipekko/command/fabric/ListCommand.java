@@ -1,5 +1,7 @@
 package io.zitipekko.command.fabric;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Table;
@@ -28,10 +30,8 @@ public final class ListCommand implements Runnable {
             description = "Filter, e.g. 'true skip 500' (default: the first 500).")
     String filter = "";
 
-    @Option(
-            names = {"-j", "--output-json"},
-            description = "Print the controller's answer as JSON.")
-    boolean json;
+    @Mixin
+JsonOutput json = new JsonOutput();
 
     @Override
     public void run() {
@@ -39,7 +39,7 @@ public final class ListCommand implements Runnable {
             throw new CommandFailure("'" + type + "' (expected: " + TYPES + "; 'edge list' has the other kinds)");
         }
         JsonNode answer = SavedLogin.load().client().listFabric(type, filter);
-        if (json) {
+        if (json.isRequested()) {
             System.out.println(answer.toPrettyString());
             return;
         }

@@ -1,5 +1,8 @@
 package io.zitipekko.command.fleet;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.JwtOutput;
+import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -19,11 +22,8 @@ final class CreateFleet implements Runnable {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the fleet.")
     String name = "";
 
-    @Option(
-            names = {"-a", "--role-attributes"},
-            split = ",",
-            description = "Role attributes of each router, by which policies select it as #attribute.")
-    List<String> attributes = List.of();
+    @Mixin
+RoleAttributes attributes = new RoleAttributes();
 
     @Option(names = "--limit", description = "Largest number of routers (default: ${DEFAULT-VALUE}).")
     int limit = 50;
@@ -35,26 +35,21 @@ final class CreateFleet implements Runnable {
                     + " (default: ${DEFAULT-VALUE}).")
     String until = "168h";
 
-    @Option(
-            names = {"-o", "--jwt-output-file"},
-            description = "Write the token to this file (default: print it).")
-    Path file = Path.of("");
+    @Mixin
+JwtOutput jwt = new JwtOutput();
 
     @Override
     public void run() {
         Instant end = When.parse("--until", until, Instant.now());
-        if (!file.toString().isEmpty()) {
-            PkiFolder.requireWritable(file);
-        }
+        jwt.requireWritable();
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("name", name)
                 .put("limit", limit)
                 .put("expiresAt", end.toString());
-        ArrayNode roles = body.putArray("roleAttributes");
-        attributes.stream().map(String::strip).filter(role -> !role.isEmpty()).forEach(roles::add);
+        attributes.orEmpty().forEach(body.putArray("roleAttributes")::add);
         JsonNode made = SavedLogin.load().client().fabric("POST", "fleets", body);
-        FleetToken.print(made.path("enrollmentJwt").asText(""), file);
+        FleetToken.print(made.path("enrollmentJwt").asText(""), jwt);
         System.err.println("fleet " + name + " takes up to " + limit + " routers until " + end);
     }
 }

@@ -1,5 +1,7 @@
 package io.zitipekko.command.fleet;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -14,15 +16,14 @@ import picocli.CommandLine.Parameters;
 final class FleetToken {
     private FleetToken() {}
 
-    /** @param file empty prints the token */
-    static void print(String jwt, Path file) {
-        if (file.toString().isEmpty()) {
-            System.out.println(jwt);
-            return;
-        }
-        PkiFolder.write(file, jwt, "rw-------");
-        System.err.println("enrollment token written to " + file);
-    }
+    /** Writes the token to the file of {@code -o}, or else to standard output. */
+static void print(String jwt, JwtOutput output) {
+if (output.isRequested()) {
+output.write(jwt, System.err::println);
+} else {
+System.out.println(jwt);
+}
+}
 
     @Command(name = "token", description = "Show the token with which routers of a fleet enroll.")
     static final class Write implements Runnable {
@@ -32,17 +33,13 @@ final class FleetToken {
         @Option(names = "--new", description = "Replace the token. The old one, if any, is no longer valid.")
         boolean replace;
 
-        @Option(
-                names = {"-o", "--jwt-output-file"},
-                description = "Write the token to this file (default: print it).")
-        Path file = Path.of("");
+        @Mixin
+JwtOutput output = new JwtOutput();
 
         @Override
         public void run() {
             ManagementClient client = SavedLogin.load().client();
-            if (!file.toString().isEmpty()) {
-                PkiFolder.requireWritable(file);
-            }
+            output.requireWritable();
             if (replace) {
                 client.fabric("POST", NamedFleet.path(client, fleet) + "/token", null);
             }
@@ -56,7 +53,7 @@ final class FleetToken {
                                         + found.path("expiresAt").asText()
                                         + ": set a later end with 'fabric fleet update --until'");
             }
-            print(jwt, file);
+            print(jwt, output);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.zitipekko.command.fleet;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.Table;
@@ -17,19 +19,16 @@ final class ListFleet implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "FLEET", description = "Name or id of a fleet (default: list all fleets).")
     String fleet = "";
 
-    @Option(
-            names = {"-j", "--output-json"},
-            description = "Print the controller's answer as JSON.")
-    boolean json;
+    @Mixin
+JsonOutput json = new JsonOutput();
 
     @Override
     public void run() {
         ManagementClient client = SavedLogin.load().client();
         JsonNode answer = client.fabric(
                 "GET", fleet.isEmpty() ? "fleets?limit=500" : NamedFleet.path(client, fleet) + "/members", null);
-        if (json) {
-            System.out.println(
-                    JsonNodeFactory.instance.objectNode().set("data", answer).toPrettyString());
+        if (json.isRequested()) {
+json.printData(answer);
         } else if (fleet.isEmpty()) {
             printFleets(answer);
         } else {

@@ -1,5 +1,7 @@
 package io.zitipekko.command.fleet;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -30,12 +32,8 @@ final class UpdateFleet implements Runnable {
     @Nullable
     String until;
 
-    @Option(
-            names = {"-a", "--role-attributes"},
-            split = ",",
-            description = "Role attributes of new routers. The existing ones keep theirs.")
-    @Nullable
-    List<String> attributes;
+    @Mixin
+RoleAttributes attributes = new RoleAttributes();
 
     @Override
     public void run() {
@@ -46,12 +44,8 @@ final class UpdateFleet implements Runnable {
         if (until != null) {
             body.put("expiresAt", When.parse("--until", until, Instant.now()).toString());
         }
-        if (attributes != null) {
-            ArrayNode roles = body.putArray("roleAttributes");
-            attributes.stream()
-                    .map(String::strip)
-                    .filter(role -> !role.isEmpty())
-                    .forEach(roles::add);
+        if (attributes.given() != null) {
+attributes.orEmpty().forEach(body.putArray("roleAttributes")::add);
         }
         if (body.isEmpty()) {
             throw new CommandFailure("nothing to change: give --limit, --until or --role-attributes");

@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge.access;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -179,10 +181,8 @@ public final class AuthenticatorCommands {
                 description = "Validity of the new enrollment (default: 24h).")
         String duration = "24h";
 
-        @Option(
-                names = {"-o", "--jwt-output-file"},
-                description = "Write the token of the new enrollment to this file.")
-        Path file = Path.of("");
+        @Mixin
+JwtOutput jwt = new JwtOutput();
 
         @Override
         public void run() {
@@ -191,9 +191,7 @@ public final class AuthenticatorCommands {
             }
             ManagementClient client = SavedLogin.load().client();
             if (enroll) {
-                if (!file.toString().isEmpty()) {
-                    PkiFolder.requireWritable(file);
-                }
+                jwt.requireWritable();
                 Instant end = Instant.now()
                         .plus(DurationOption.read("--duration", duration))
                         .truncatedTo(ChronoUnit.SECONDS);
@@ -201,14 +199,10 @@ public final class AuthenticatorCommands {
                         COLLECTION + "/" + id + "/re-enroll",
                         JsonNodeFactory.instance.objectNode().put("expiresAt", end.toString()));
                 String enrollment = made.path("id").asText();
-                TokenFile.linesBeside(file).println("created enrollment " + enrollment + " until " + end);
-                if (!file.toString().isEmpty()) {
-                    PkiFolder.write(
-                            file,
-                            client.get("enrollments/" + enrollment).path("jwt").asText(),
-                            "rw-------");
-                    TokenFile.linesBeside(file).println("enrollment token written to " + file);
-                }
+                jwt.messages().println("created enrollment " + enrollment + " until " + end);
+                if (jwt.isRequested()) {
+jwt.write(client.get("enrollments/" + enrollment).path("jwt").asText(), jwt.messages()::println);
+}
             } else {
                 client.create(
                         COLLECTION + "/" + id + "/request-extend",

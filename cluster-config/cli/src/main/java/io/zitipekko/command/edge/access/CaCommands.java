@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.access;
 
+import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
@@ -144,7 +145,7 @@ public final class CaCommands {
         Path file = Path.of("");
 
         @Mixin
-        Attributes attributes = new Attributes();
+        RoleAttributes attributes = new RoleAttributes();
 
         @Mixin
         Fields fields = new Fields();
@@ -157,7 +158,7 @@ public final class CaCommands {
                     .put("isAuthEnabled", false)
                     .put("isAutoCaEnrollmentEnabled", false)
                     .put("isOttCaEnrollmentEnabled", false);
-            body.set("identityRoles", texts(attributes.attributes));
+            body.set("identityRoles", texts(attributes.orEmpty()));
             if (fields.location != null) {
                 body.putObject("externalIdClaim")
                         .put("matcher", "ALL")

@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.access;
 
+import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.TokenFile;
@@ -49,23 +50,17 @@ public final class EnrollmentCommands {
         @Parameters(paramLabel = "ROUTER", description = "Name or id of the router.")
         String router = "";
 
-        @Option(
-                names = {"-o", "--jwt-output-file"},
-                description = "Write the enrollment token to this file.")
-        Path file = Path.of("");
+        @Mixin
+JwtOutput jwt = new JwtOutput();
 
         @Override
         public void run() {
-            boolean wanted = !file.toString().isEmpty();
-            if (wanted) {
-                PkiFolder.requireWritable(file);
-            }
+            jwt.requireWritable();
             ManagementClient client = SavedLogin.load().client();
             String path = "edge-routers/" + client.resolve("edge-routers", router);
             client.create(path + "/re-enroll", JsonNodeFactory.instance.objectNode());
-            if (wanted) {
-                PkiFolder.write(file, client.get(path).path("enrollmentJwt").asText(), "rw-------");
-                TokenFile.linesBeside(file).println("enrollment token written to " + file);
+            if (jwt.isRequested()) {
+jwt.write(client.get(path).path("enrollmentJwt").asText(), jwt.messages()::println);
             } else {
                 System.out.println("the router " + router
                         + " enrolls again; 'edge list edge-routers -j' has its token, as" + " enrollmentJwt");
@@ -84,10 +79,10 @@ public final class EnrollmentCommands {
         int minutes = 30;
 
         @Mixin
-        JwtFile jwt = new JwtFile();
+        JwtOutput jwt = new JwtOutput();
 
         void create(String method, Map<String, String> more) {
-            jwt.requireWritable(this);
+            prepare(jwt);
             ManagementClient client = client();
             ObjectNode body = JSON.createObjectNode()
                     .put("method", method)
@@ -100,7 +95,7 @@ public final class EnrollmentCommands {
                                     .toString());
             more.forEach(body::put);
             String id = create(COLLECTION, body);
-            jwt.write(client.get(COLLECTION + "/" + id).path("jwt").asText(), this);
+            jwt.write(client.get(COLLECTION + "/" + id).path("jwt").asText(), this::say);
         }
     }
 

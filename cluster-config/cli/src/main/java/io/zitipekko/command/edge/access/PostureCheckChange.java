@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.access;
 
+import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.edge.Change;
@@ -29,16 +30,12 @@ public final class PostureCheckChange {
     private PostureCheckChange() {}
 
     abstract static class Check extends Change.Tagged {
-        @Option(
-                names = {"-a", "--role-attributes"},
-                split = ",",
-                description = "New role attributes; '' for none.")
-        @Nullable
-        List<String> attributes;
+        @Mixin
+RoleAttributes attributes = new RoleAttributes();
 
         void change(ManagementClient client, PostureCheckFields fields, ObjectNode body) {
             fields.addTo(body);
-            new Given(body).put("roleAttributes", attributes);
+            new Given(body).put("roleAttributes", attributes.given());
             change(client, COLLECTION, body.put("typeId", fields.type()));
         }
     }

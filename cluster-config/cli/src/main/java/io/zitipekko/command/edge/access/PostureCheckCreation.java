@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.access;
 
+import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
@@ -32,11 +33,11 @@ public final class PostureCheckCreation {
         Named named = new Named();
 
         @Mixin
-        Attributes attributes = new Attributes();
+        RoleAttributes attributes = new RoleAttributes();
 
         void create(PostureCheckFields fields, ObjectNode body) {
             body.put("name", named.name).put("typeId", fields.type());
-            body.set("roleAttributes", texts(attributes.attributes));
+            body.set("roleAttributes", texts(attributes.orEmpty()));
             fields.addTo(body);
             create("posture-checks", body);
         }

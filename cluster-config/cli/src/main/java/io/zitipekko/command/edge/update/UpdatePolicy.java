@@ -1,5 +1,8 @@
 package io.zitipekko.command.edge.update;
 
+import picocli.CommandLine.Mixin;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.edge.PolicyRoles;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Given;
@@ -18,43 +21,29 @@ abstract class UpdatePolicy extends Change.Tagged {
     @Nullable
     String semantic;
 
-    Given given() {
-        return new Given(JSON.createObjectNode()).put("semantic", semantic);
-    }
+    void update(String collection, PolicyRoles... roles) {
+ManagementClient client = client();
+ObjectNode body = new Given(JSON.createObjectNode()).put("semantic", semantic).body();
+for (PolicyRoles each : roles) {
+each.addTo(body, client);
+}
+change(client, collection, body);
+}
 
     @Command(name = "service-policy", aliases = "sp", description = "Change which identities dial or host services.")
     static final class OfServices extends UpdatePolicy {
-        @Option(
-                names = "--identity-roles",
-                split = ",",
-                description = "New identities by role attribute or name, e.g. #clients,@alice or #all; '' for none.")
-        @Nullable
-        List<String> identities;
+        @Mixin
+PolicyRoles.Identities identities = new PolicyRoles.Identities();
 
-        @Option(
-                names = "--service-roles",
-                split = ",",
-                description = "New services by role attribute or name, e.g. #web,@mail or #all; '' for none.")
-        @Nullable
-        List<String> services;
+        @Mixin
+PolicyRoles.Services services = new PolicyRoles.Services();
 
-        @Option(
-                names = {"-p", "--posture-check-roles"},
-                split = ",",
-                description = "New posture checks that the identity's device must pass, e.g. #managed; '' for none.")
-        @Nullable
-        List<String> checks;
+        @Mixin
+PolicyRoles.PostureChecks checks = new PolicyRoles.PostureChecks();
 
         @Override
         public void run() {
-            ManagementClient client = client();
-            change(
-                    client,
-                    "service-policies",
-                    given().put("identityRoles", roles(client, "identities", identities))
-                            .put("serviceRoles", roles(client, "services", services))
-                            .put("postureCheckRoles", roles(client, "posture-checks", checks))
-                            .body());
+            update("service-policies", identities, services, checks);
         }
     }
 
@@ -63,29 +52,15 @@ abstract class UpdatePolicy extends Change.Tagged {
             aliases = "erp",
             description = "Change which identities connect to which edge routers.")
     static final class OfEdgeRouters extends UpdatePolicy {
-        @Option(
-                names = "--identity-roles",
-                split = ",",
-                description = "New identities by role attribute or name, e.g. #clients,@alice or #all; '' for none.")
-        @Nullable
-        List<String> identities;
+        @Mixin
+PolicyRoles.Identities identities = new PolicyRoles.Identities();
 
-        @Option(
-                names = "--edge-router-roles",
-                split = ",",
-                description = "New edge routers by role attribute or name, e.g. #eu,@r1 or #all; '' for none.")
-        @Nullable
-        List<String> routers;
+        @Mixin
+PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
 
         @Override
         public void run() {
-            ManagementClient client = client();
-            change(
-                    client,
-                    "edge-router-policies",
-                    given().put("identityRoles", roles(client, "identities", identities))
-                            .put("edgeRouterRoles", roles(client, "edge-routers", routers))
-                            .body());
+            update("edge-router-policies", identities, routers);
         }
     }
 
@@ -94,29 +69,15 @@ abstract class UpdatePolicy extends Change.Tagged {
             aliases = "serp",
             description = "Change which edge routers carry which services.")
     static final class OfServicesAtEdgeRouters extends UpdatePolicy {
-        @Option(
-                names = "--service-roles",
-                split = ",",
-                description = "New services by role attribute or name, e.g. #web,@mail or #all; '' for none.")
-        @Nullable
-        List<String> services;
+        @Mixin
+PolicyRoles.Services services = new PolicyRoles.Services();
 
-        @Option(
-                names = "--edge-router-roles",
-                split = ",",
-                description = "New edge routers by role attribute or name, e.g. #eu,@r1 or #all; '' for none.")
-        @Nullable
-        List<String> routers;
+        @Mixin
+PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
 
         @Override
         public void run() {
-            ManagementClient client = client();
-            change(
-                    client,
-                    "service-edge-router-policies",
-                    given().put("serviceRoles", roles(client, "services", services))
-                            .put("edgeRouterRoles", roles(client, "edge-routers", routers))
-                            .body());
+            update("service-edge-router-policies", services, routers);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge.update;
 
+import io.zitipekko.command.RoleAttributes;
+import io.zitipekko.command.edge.RouterFields;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Creation;
@@ -21,12 +23,8 @@ import picocli.CommandLine.Option;
         aliases = {"er", "gateway"},
         description = "Change an edge router.")
 final class UpdateRouter extends Change {
-    @Option(
-            names = {"-a", "--role-attributes"},
-            split = ",",
-            description = "New role attributes; '' for none.")
-    @Nullable
-    List<String> attributes;
+    @Mixin
+RoleAttributes attributes = new RoleAttributes();
 
     @Option(
             names = "--tunneler-enabled",
@@ -46,25 +44,12 @@ final class UpdateRouter extends Change {
         tunneler = enabled;
     }
 
-    @Option(names = "--cost", description = "Cost of the router, 0 to 65535.")
-    @Nullable
-    Integer cost;
+    @Mixin
+RouterFields fields = new RouterFields();
 
-    @Option(
-            names = "--no-traversal",
-            arity = "0..1",
-            fallbackValue = "true",
-            description = "Use the router only as the first or last router of a circuit: true (default) or false.")
-    @Nullable
-    Boolean noTraversal;
+    
 
-    @Option(
-            names = "--disabled",
-            arity = "0..1",
-            fallbackValue = "true",
-            description = "Refuse the router's connections to controllers: true (default) or false.")
-    @Nullable
-    Boolean disabled;
+    
 
     @Mixin
     Creation.AppData appData = new Creation.AppData();
@@ -84,13 +69,7 @@ final class UpdateRouter extends Change {
 
     @Override
     public void run() {
-        ObjectNode body = new Given(JSON.createObjectNode())
-                .put("roleAttributes", attributes)
-                .put("isTunnelerEnabled", tunneler)
-                .put("cost", cost)
-                .put("noTraversal", noTraversal)
-                .put("disabled", disabled)
-                .body();
+        ObjectNode body = fields.addTo(JSON.createObjectNode()).put("roleAttributes", attributes.given()).put("isTunnelerEnabled", tunneler).body();
         appData.addTo(body);
         change(client(), "edge-routers", body);
     }

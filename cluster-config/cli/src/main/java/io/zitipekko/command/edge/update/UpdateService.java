@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge.update;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.edge.ServiceFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.DurationOption;
@@ -19,56 +21,14 @@ final class UpdateService extends Change.Tagged {
     private static final List<String> FIELDS =
             List.of("name", "terminatorStrategy", "roleAttributes", "configs", "maxIdleTimeMillis", "tags");
 
-    @Option(
-            names = {"-a", "--role-attributes"},
-            split = ",",
-            description = "New role attributes; '' for none.")
-    @Nullable
-    List<String> attributes;
+    @Mixin
+ServiceFields fields = new ServiceFields();
 
-    @Option(
-            names = {"-c", "--configs"},
-            split = ",",
-            description = "New configs (names or ids) in place of the present ones; '' for none.")
-    @Nullable
-    List<String> configs;
-
-    @Option(
-            names = {"-e", "--encryption"},
-            paramLabel = "on|off",
-            description = "Require end-to-end encryption.")
-    @Nullable
-    String encryption;
-
-    @Option(
-            names = "--terminator-strategy",
-            description = "Choice between several hosts: smartrouting, weighted, random or sticky.")
-    @Nullable
-    String strategy;
-
-    @Option(
-            names = "--max-idle-time",
-            paramLabel = "DURATION",
-            description = "Close connections that carry no data for this time, e.g. 30m; 0: never.")
-    @Nullable
-    String maxIdleTime;
-
-    @Override
-    public void run() {
-        Boolean encrypted = encryption == null ? null : SwitchOption.read("--encryption", encryption);
-        ObjectNode body = new Given(JSON.createObjectNode())
-                .put("encryptionRequired", encrypted)
-                .put("terminatorStrategy", strategy)
-                .put("roleAttributes", attributes)
-                .body();
-        if (maxIdleTime != null) {
-            body.put(
-                    "maxIdleTimeMillis",
-                    DurationOption.read("--max-idle-time", maxIdleTime).toMillis());
-        }
-        ManagementClient client = client();
-        new Given(body).put("configs", ids(client, "configs", configs));
-        if (encrypted == null) {
+@Override
+public void run() {
+ManagementClient client = client();
+ObjectNode body = fields.addTo(JSON.createObjectNode(), client);
+if (!body.has("encryptionRequired")) {
             change(client, COLLECTION, body);
         } else {
             complete(body);

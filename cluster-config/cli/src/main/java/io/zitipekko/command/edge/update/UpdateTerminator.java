@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge.update;
 
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.edge.TerminatorFields;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Given;
@@ -19,22 +21,12 @@ final class UpdateTerminator extends Change.Tagged {
     @Nullable
     String address;
 
-    @Option(names = "--binding", description = "Part of the router that connects to the server.")
-    @Nullable
-    String binding;
+    @Mixin
+TerminatorFields fields = new TerminatorFields();
 
-    @Option(
-            names = {"-c", "--cost"},
-            description = "Cost, 0 to 65535. Dials prefer terminators with a low cost.")
-    @Nullable
-    Integer cost;
+    
 
-    @Option(
-            names = {"-p", "--precedence"},
-            converter = Choice.Precedence.class,
-            description = "Precedence: default, required or failed.")
-    @Nullable
-    String precedence;
+    
 
     @Override
     public void run() {
@@ -42,12 +34,9 @@ final class UpdateTerminator extends Change.Tagged {
         change(
                 client,
                 "terminators",
-                new Given(JSON.createObjectNode())
+                fields.addTo(JSON.createObjectNode())
                         .put("router", router == null ? null : client.resolveRouter(router))
                         .put("address", address)
-                        .put("binding", binding)
-                        .put("cost", cost)
-                        .put("precedence", precedence)
                         .body());
     }
 }

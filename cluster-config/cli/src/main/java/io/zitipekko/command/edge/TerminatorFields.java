@@ -1,0 +1,26 @@
+package io.zitipekko.command.edge;
+
+import picocli.CommandLine.Option;
+import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/** The options of a terminator, for create and update. */
+public final class TerminatorFields {
+    @Option(names = "--binding", description = "Xgress binding that dials the server (default: transport).")
+    @Nullable
+    String binding;
+
+    @Option(names = {"-c", "--cost"}, description = "Terminator cost, 0 to 65535. Dials prefer a lower cost.")
+    @Nullable
+    Integer cost;
+
+    @Option(names = {"-p", "--precedence"}, converter = Choice.Precedence.class,
+            description = "Precedence: default, required or failed. Dials try required terminators first and failed ones last.")
+    @Nullable
+    String precedence;
+
+    /** Adds the options that the user gave. */
+    public Given addTo(ObjectNode body) {
+        return new Given(body).put("binding", binding).put("cost", cost).put("precedence", precedence);
+    }
+}
