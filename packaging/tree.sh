@@ -41,7 +41,7 @@ make_archive_of_classes() {
   local try
   for try in 1 2; do
     # The path of the archive is relative, because these options are separated by spaces.
-    if (cd "$work" && ZITI_PEKKO_JAVA_OPTS=$(archive_option make "$java_version" classes.jsa) "$tree/bin/$name" quickstart --once --rehearse --port-base 0 --home network) >"$work/log" 2>&1 \
+    if (cd "$work" && ZITI_PEKKO_JAVA_OPTS=$(archive_option make "$java_version" classes.jsa) "$tree/bin/$name" quickstart --once --training-run --port-base 0 --home network) >"$work/log" 2>&1 \
       && [ -f "$work/classes.jsa" ]; then
       mv "$work/classes.jsa" "$tree/lib"
       touch -d "@$epoch" "$tree/lib/classes.jsa" "$tree/lib"

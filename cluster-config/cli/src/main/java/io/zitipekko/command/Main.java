@@ -143,6 +143,7 @@ public final class Main {
                 // A password may begin with '-'.
                 .setAllowOptionsAsOptionParameters(true)
                 .setParameterExceptionHandler(new WrongArguments());
+        OptionAliases.addTo(line);
         line.setExecutionStrategy(parsed -> {
             try {
                 NativeCryptography.install();

@@ -1,5 +1,6 @@
 package io.zitipekko.quickstart;
 
+import io.zitipekko.command.Formerly;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.run.Foreground;
@@ -91,8 +92,9 @@ public final class QuickstartCommand implements Callable<Integer> {
     @Option(names = "--once", description = "End after the exchange. The exit code is 0 if all checks passed.")
     boolean once;
 
-    @Option(names = "--rehearse", hidden = true, description = "Use the network for a while after the exchange.")
-    boolean rehearse;
+    @Formerly("--rehearse")
+@Option(names = "--training-run", hidden = true, description = "Use the network for a while after the exchange.")
+    boolean trainingRun;
 
     private final PrintStream out = System.out;
     private long began;
@@ -348,7 +350,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             say("host", "identity " + HOST + " hosts " + SERVICE + " and listens on no port");
             ZitiIdentityFile client = ZitiIdentityFile.read(network.home().identityFile(CLIENT));
             VerifiedExchange.Result result = VerifiedExchange.exchange(applications, client, SERVICE, EXCHANGED);
-            if (rehearse) {
+            if (trainingRun) {
                 TrainingRun.run(() -> network.login(user, password), applications, client, SERVICE);
                 ClusterTrainingRun.run(network.home().folder().resolve("members"), user, password);
             }

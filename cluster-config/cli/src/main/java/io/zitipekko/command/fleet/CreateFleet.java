@@ -1,5 +1,6 @@
 package io.zitipekko.command.fleet;
 
+import io.zitipekko.command.Formerly;
 import picocli.CommandLine.Mixin;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.RoleAttributes;
@@ -28,19 +29,20 @@ RoleAttributes attributes = new RoleAttributes();
     @Option(names = "--limit", description = "Largest number of routers (default: ${DEFAULT-VALUE}).")
     int limit = 50;
 
-    @Option(
-            names = "--until",
+    @Formerly("--until")
+@Option(
+            names = "--expires",
             paramLabel = "WHEN",
             description = "End of the token: a date such as 2030-12-31, or a duration such as 24h"
                     + " (default: ${DEFAULT-VALUE}).")
-    String until = "168h";
+    String expires = "168h";
 
     @Mixin
 JwtOutput jwt = new JwtOutput();
 
     @Override
     public void run() {
-        Instant end = When.parse("--until", until, Instant.now());
+        Instant end = When.parse("--expires", expires, Instant.now());
         jwt.requireWritable();
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()

@@ -1,5 +1,6 @@
 package io.zitipekko.command.fleet;
 
+import io.zitipekko.command.Formerly;
 import picocli.CommandLine.Mixin;
 import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,8 +31,9 @@ System.out.println(jwt);
         @Parameters(paramLabel = "FLEET", description = "Name or id of the fleet.")
         String fleet = "";
 
-        @Option(names = "--new", description = "Replace the token. The old one, if any, is no longer valid.")
-        boolean replace;
+        @Formerly("--new")
+@Option(names = "--rotate", description = "Replace the token. The old one, if any, is no longer valid.")
+        boolean rotate;
 
         @Mixin
 JwtOutput output = new JwtOutput();
@@ -40,7 +42,7 @@ JwtOutput output = new JwtOutput();
         public void run() {
             ManagementClient client = SavedLogin.load().client();
             output.requireWritable();
-            if (replace) {
+            if (rotate) {
                 client.fabric("POST", NamedFleet.path(client, fleet) + "/token", null);
             }
             JsonNode found = NamedFleet.find(client, fleet);
@@ -48,10 +50,10 @@ JwtOutput output = new JwtOutput();
             if (found.path("enrollmentJwt").isNull() || jwt.isEmpty()) {
                 throw new CommandFailure(
                         found.path("isRevoked").asBoolean()
-                                ? "the token of fleet " + fleet + " is revoked: --new makes another one"
+                                ? "the token of fleet " + fleet + " is revoked: --rotate makes another one"
                                 : "the token of fleet " + fleet + " ended at "
                                         + found.path("expiresAt").asText()
-                                        + ": set a later end with 'fabric fleet update --until'");
+                                        + ": set a later end with 'fabric fleet update --expires'");
             }
             print(jwt, output);
         }

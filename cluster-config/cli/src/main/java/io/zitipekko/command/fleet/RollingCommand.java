@@ -1,5 +1,6 @@
 package io.zitipekko.command.fleet;
 
+import io.zitipekko.command.Formerly;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
 import io.zitipekko.command.edge.login.RefreshingLogin;
@@ -16,11 +17,12 @@ abstract class RollingCommand implements Runnable {
     @Parameters(paramLabel = "FLEET", description = "Name or id of the fleet.")
     String fleet = "";
 
-    @Option(
-            names = "--at-once",
+    @Formerly("--at-once")
+@Option(
+            names = "--batch-size",
             paramLabel = "N",
             description = "Number of routers at a time (default: ${DEFAULT-VALUE}).")
-    int atOnce = 1;
+    int batchSize = 1;
 
     @Option(
             names = "--timeout",
@@ -28,11 +30,13 @@ abstract class RollingCommand implements Runnable {
                     + " ${DEFAULT-VALUE}).")
     String timeout = "5m";
 
-    @Option(names = "--skip", description = "Go on without the routers that did not return.")
-    boolean skip;
+    @Formerly("--skip")
+@Option(names = "--skip-failed", description = "Go on without the routers that did not return.")
+    boolean skipFailed;
 
-    @Option(names = "--anew", description = "Begin again, and forget an unfinished operation.")
-    boolean anew;
+    @Formerly("--anew")
+@Option(names = "--start-over", description = "Begin again, and forget an unfinished operation.")
+    boolean startOver;
 
     abstract Kind kind();
 
@@ -42,20 +46,20 @@ abstract class RollingCommand implements Runnable {
 
     @Override
     public void run() {
-        if (atOnce < 1) {
-            throw new CommandFailure("--at-once " + atOnce + " (expected: 1 or more)");
+        if (batchSize < 1) {
+            throw new CommandFailure("--batch-size " + batchSize + " (expected: 1 or more)");
         }
-        Pace pace = new Pace(atOnce, drain(), DurationOption.read("--timeout", timeout));
+        Pace pace = new Pace(batchSize, drain(), DurationOption.read("--timeout", timeout));
         RollingOperation operation = new RollingOperation(
                 new ControllerSite(new RefreshingLogin(SavedLogin.load()), fleet),
                 kind(),
                 pace,
                 RollingCommand::sleep,
                 System.out::println);
-        if (skip) {
+        if (skipFailed) {
             operation.skipUnderWay();
         }
-        operation.run(anew);
+        operation.run(startOver);
         System.out.println(kind().text + " of fleet " + fleet + " is finished");
     }
 

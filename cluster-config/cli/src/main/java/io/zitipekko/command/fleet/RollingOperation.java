@@ -63,11 +63,11 @@ final class RollingOperation {
     }
 
     /**
-     * @param atOnce number of routers at a time
+     * @param batchSize number of routers at a time
      * @param drain time between the quiescing of a router and its restart
      * @param patience time for these routers to return
      */
-    record Pace(int atOnce, Duration drain, Duration patience) {}
+    record Pace(int batchSize, Duration drain, Duration patience) {}
 
     /** Waits. Tests need no real time. */
     interface Pause {
@@ -99,11 +99,11 @@ final class RollingOperation {
     /**
      * Runs to the end.
      *
-     * @param anew forgets the progress of an unfinished operation
+     * @param startOver forgets the progress of an unfinished operation
      * @throws CommandFailure if a router does not return, or if another command is at work
      */
-    void run(boolean anew) {
-        claim().ifPresent(anew ? this::release : this::resume);
+    void run(boolean startOver) {
+        claim().ifPresent(startOver ? this::release : this::resume);
         Set<String> leftOut = new LinkedHashSet<>();
         while (true) {
             List<Member> members = site.members();
@@ -154,7 +154,7 @@ final class RollingOperation {
         if (!progress.operation().equals(kind.text)) {
             site.leave(progress);
             throw new CommandFailure("an earlier '" + progress.operation() + "' of this fleet is unfinished: finish it"
-                    + " with 'fabric fleet " + progress.operation() + "', or give it up with --anew");
+                    + " with 'fabric fleet " + progress.operation() + "', or give it up with --start-over");
         }
         done.addAll(progress.done());
         underWay.putAll(progress.underWay());
@@ -186,7 +186,7 @@ final class RollingOperation {
         underWay.clear();
         List<Member> batch = new ArrayList<>();
         for (Member member : members) {
-            if (done.contains(member.id()) || batch.size() == pace.atOnce()) {
+            if (done.contains(member.id()) || batch.size() == pace.batchSize()) {
                 continue;
             }
             if (member.online()) {
@@ -255,7 +255,7 @@ final class RollingOperation {
         if (!faults.isEmpty()) {
             site.leave(progress());
             throw new CommandFailure(String.join("; ", faults.values())
-                    + ". The routers after these were not touched. When it is mended, the same command goes on; --skip"
+                    + ". The routers after these were not touched. When it is mended, the same command goes on; --skip-failed"
                     + " goes on without it");
         }
     }

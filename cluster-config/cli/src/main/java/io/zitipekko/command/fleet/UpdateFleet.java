@@ -1,5 +1,6 @@
 package io.zitipekko.command.fleet;
 
+import io.zitipekko.command.Formerly;
 import picocli.CommandLine.Mixin;
 import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -25,12 +26,13 @@ final class UpdateFleet implements Runnable {
     @Nullable
     Integer limit;
 
-    @Option(
-            names = "--until",
+    @Formerly("--until")
+@Option(
+            names = "--expires",
             paramLabel = "WHEN",
             description = "End of the token: a date such as 2030-12-31, or a duration such as 24h.")
     @Nullable
-    String until;
+    String expires;
 
     @Mixin
 RoleAttributes attributes = new RoleAttributes();
@@ -41,14 +43,14 @@ RoleAttributes attributes = new RoleAttributes();
         if (limit != null) {
             body.put("limit", limit);
         }
-        if (until != null) {
-            body.put("expiresAt", When.parse("--until", until, Instant.now()).toString());
+        if (expires != null) {
+            body.put("expiresAt", When.parse("--expires", expires, Instant.now()).toString());
         }
         if (attributes.given() != null) {
 attributes.orEmpty().forEach(body.putArray("roleAttributes")::add);
         }
         if (body.isEmpty()) {
-            throw new CommandFailure("nothing to change: give --limit, --until or --role-attributes");
+            throw new CommandFailure("nothing to change: give --limit, --expires or --role-attributes");
         }
         ManagementClient client = SavedLogin.load().client();
         client.fabric("PATCH", NamedFleet.path(client, fleet), body);

@@ -1,5 +1,6 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.command.Formerly;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Table;
@@ -237,12 +238,13 @@ public final class ControllerCommand {
         @Nullable
         String password;
 
-        @Option(
-                names = "--without-app",
+        @Formerly("--without-app")
+@Option(
+                names = "--remove-mfa",
                 description =
                         "Also remove the user's authenticator app. Log-ins then need no one-time password until the"
                                 + " user enrolls an app again.")
-        boolean withoutApp;
+        boolean removeMfa;
 
         @Override
         public Integer call() {
@@ -257,7 +259,7 @@ public final class ControllerCommand {
                     config,
                     name,
                     Passwords.given("-p", password, "new password of " + name),
-                    withoutApp,
+                    removeMfa,
                     Clock.systemUTC())));
             return 0;
         }
