@@ -13,18 +13,18 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bench",
         modelTransformer = BenchCommand.HiddenInPackages.class,
-        description = "Measure the performance of networks on this machine.",
-        footer = {"", "The first run builds the bench. After that, this page also lists its options."})
+        description = "Run performance benchmarks on this machine.",
+        footer = {"", "The first run builds the benchmarks. After that, this help also lists their options."})
 public final class BenchCommand implements Runnable {
     public static final String BENCHES = "startup, throughput, rtt, dial, login, memory, bind, write, list, revocation,"
             + " crowd, restart, scale, slow-reader, fleet, delay, cluster, faults (default: all)";
 
-    @Parameters(arity = "0..*", paramLabel = "BENCH", description = "Benches to run: " + BENCHES + ".")
+    @Parameters(arity = "0..*", paramLabel = "BENCH", description = "Benchmarks to run: " + BENCHES + ".")
     List<String> names = List.of();
 
     @Override
     public void run() {
-        throw new CommandFailure("the bench needs a source tree: run ./ziti-pekko bench there");
+        throw new CommandFailure("the benchmarks need a source tree: run ./ziti-pekko bench there");
     }
 
     /** No package has the bench, so their help, manual pages and completions leave it out. */

@@ -81,7 +81,7 @@ final class EnvironmentProxy extends ProxySelector {
         value(environment, "HTTPS_PROXY").ifPresent(text -> {
             Optional<URI> address = address(text);
             if (address.isEmpty()) {
-                LOG.warn("HTTPS_PROXY has no effect (expected: http://HOST:PORT)");
+                LOG.warn("ignoring HTTPS_PROXY (expected: http://HOST:PORT)");
                 return;
             }
             ProxySelector.setDefault(new EnvironmentProxy(

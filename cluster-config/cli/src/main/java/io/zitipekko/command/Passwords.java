@@ -28,16 +28,15 @@ public final class Passwords {
     public static String ask(String prompt) {
         return required(
                 answer(prompt),
-                "no password was given: add -p PASSWORD, type it when asked, or write it to"
-                        + " standard input, e.g. from a file with '< FILE'");
+                "no password given: pass -p PASSWORD, enter it at the prompt, or pipe it to standard input");
     }
 
     /** As {@link #ask}, for a one-time password. */
     public static String askCode(String prompt) {
         return required(
                 answer(prompt),
-                "no one-time password was given: type it when asked, or write it to standard input (below the password,"
-                        + " if that is there, too)");
+                "no TOTP code given: enter it at the prompt, or pipe it to standard input (on the line"
++ " after the password, if you pipe both)");
     }
 
     private static synchronized @Nullable String answer(String prompt) {
@@ -52,11 +51,11 @@ public final class Passwords {
         try {
             if (!input.ready()) {
                 // Otherwise nobody would know why the command waits.
-                System.err.println(prompt + ", from standard input:");
+                System.err.println(prompt + " (reading from standard input):");
             }
             return input.readLine();
         } catch (IOException e) {
-            throw new UncheckedIOException("the password cannot be read from standard input", e);
+            throw new UncheckedIOException("cannot read the password from standard input", e);
         }
     }
 

@@ -7,7 +7,7 @@ public final class TextOption {
     /** Refuses an empty text. An option that was left out has another meaning than one with an unset variable. */
     public static String require(String option, String value) {
         if (value.isEmpty()) {
-            throw new CommandFailure(option + " is empty: is its variable set?");
+            throw new CommandFailure(option + " is empty: is the shell variable set?");
         }
         return value;
     }

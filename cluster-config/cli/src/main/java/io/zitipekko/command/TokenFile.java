@@ -31,11 +31,11 @@ public final class TokenFile {
         try {
             String token = PastedToken.clean(SavedText.readAscii(file, MAX_BYTES));
             if (token.isEmpty()) {
-                throw new CommandFailure("the token file " + file + " is empty: ask for a new token");
+                throw new CommandFailure("token file " + file + " is empty: ask for a new token");
             }
             return token;
         } catch (IOException e) {
-            throw new CommandFailure("the token file " + file + " cannot be read: " + Explanation.of(e), e);
+            throw new CommandFailure("token file " + file + " cannot be read: " + Explanation.of(e), e);
         }
     }
 }

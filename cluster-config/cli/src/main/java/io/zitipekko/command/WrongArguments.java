@@ -14,12 +14,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Explains in one line why a command line is wrong, and names the help page with the options. Never prints a text that may be a password. */
 final class WrongArguments implements IParameterExceptionHandler {
     private static final String SECRET = "--password";
-    private static final String DASHED = " (write '--' before a name that begins with '-')";
+    private static final String DASHED = " (put '--' before a name that starts with '-')";
     /** Commands that OpenZiti's command line also has, with more subcommands. */
     private static final Set<String> OPENZITI = Set.of("agent", "edge", "fabric", "ops");
 
     private static final String ELSEWHERE =
-            "; OpenZiti's command line 'ziti' may have it, and works with this controller";
+            "; OpenZiti's 'ziti' CLI may have it, and works with this controller";
 
     @Override
     public int handleParseException(ParameterException e, String[] args) {
@@ -55,16 +55,16 @@ final class WrongArguments implements IParameterExceptionHandler {
             if (argument.startsWith("-") && argument.length() > 1) {
                 options.add("'" + optionName(argument, secrets) + "'");
             } else {
-                others.add(secrets ? "one that may be a password" : "'" + argument + "'");
+                others.add(secrets ? "(hidden, may be a password)" : "'" + argument + "'");
             }
         }
         if (options.isEmpty()) {
             return command.getSubcommands().isEmpty()
-                    ? "too many arguments: " + String.join(", ", others) + " (write a value with spaces in quotes)"
-                    : "there is no command " + others.get(0)
+                    ? "too many arguments: " + String.join(", ", others) + " (quote values that contain spaces)"
+                    : "unknown command " + others.get(0)
                             + (OPENZITI.contains(path(command).split(" ")[0]) ? ELSEWHERE : "");
         }
-        return "there is no option " + String.join(", ", options) + DASHED;
+        return "unknown option " + String.join(", ", options) + DASHED;
     }
 
     /** The option without an attached value, as in {@code --password=secret} and {@code -psecret}. */

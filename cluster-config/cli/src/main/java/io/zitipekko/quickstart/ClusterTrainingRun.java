@@ -65,7 +65,7 @@ final class ClusterTrainingRun {
         String name = NetworkHome.controllerName(controller);
         List<AgentFolder> found = new ArrayList<>();
         LocalNetwork.awaitUntil(
-                name + " answers",
+                name + " responds",
                 PATIENCE,
                 () -> found.addAll(agents().stream()
                         .filter(agent -> agent.nodeId().equals(name) && !others.contains(agent))

@@ -134,7 +134,7 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
                 return member.path("id").asText();
             }
         }
-        throw new NodeException("no controller leads at the moment");
+        throw new NodeException("the cluster has no leader");
     }
 
     private JsonNode call(int controller, MemberCall call) {
@@ -144,7 +144,7 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
     /** The socket of a controller's process, as soon as it has one. */
     private AgentFolder agent(int controller) {
         List<AgentFolder> found = new ArrayList<>();
-        await(NetworkHome.controllerName(controller) + " answers", () -> {
+        await(NetworkHome.controllerName(controller) + " responds", () -> {
             running(controller).ifPresent(found::add);
             return !found.isEmpty();
         });

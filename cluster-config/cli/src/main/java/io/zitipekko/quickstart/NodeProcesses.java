@@ -99,7 +99,7 @@ final class NodeProcesses implements AutoCloseable {
     synchronized void requireAlive() {
         running.forEach((name, process) -> {
             if (!process.isAlive()) {
-                throw new NodeException("node " + name + " has ended: " + lastLine(name) + " (" + log(name) + ")");
+                throw new NodeException("node " + name + " exited: " + lastLine(name) + " (" + log(name) + ")");
             }
         });
     }
@@ -107,7 +107,7 @@ final class NodeProcesses implements AutoCloseable {
     private String lastLine(String name) {
         try {
             List<String> lines = Files.readAllLines(log(name));
-            return lines.isEmpty() ? "it said nothing" : lines.get(lines.size() - 1);
+            return lines.isEmpty() ? "its log is empty" : lines.get(lines.size() - 1);
         } catch (IOException e) {
             return "its log cannot be read";
         }

@@ -13,11 +13,11 @@ final class ProcessGuide {
         NetworkHome home = network.home();
         String leader = network.leader();
         out.println();
-        out.println("What runs, each node as a process of its own (logs in "
+        out.println("Each node runs as a separate process (logs in "
                 + home.folder().resolve("logs") + "):");
         IntStream.range(0, home.controllers())
                 .mapToObj(NetworkHome::controllerName)
-                .forEach(name -> line(network, out, name, "controller" + (name.equals(leader) ? ", leads" : "")));
+                .forEach(name -> line(network, out, name, "controller" + (name.equals(leader) ? ", leader" : "")));
         IntStream.range(0, home.routers())
                 .mapToObj(NetworkHome::routerName)
                 .forEach(name -> line(network, out, name, "router"));
@@ -30,16 +30,17 @@ final class ProcessGuide {
                 .findFirst()
                 .orElseThrow();
         out.println();
-        out.println("Kill a controller, for example the leader:  kill -9 "
+        out.println("To try failover, kill the leader:  kill -9 "
                 + network.processes().pid(leader));
-        out.println("  Connections go on. Commands go on at another controller if you have logged in before.");
-        out.println("  Changes wait one or two seconds for a new leader.");
-        out.println("  who leads now:    " + Launcher.typed() + " agent cluster list --pid "
+        out.println("  Connections stay open. If you are already logged in, commands fail over to another"
++ " controller.");
+        out.println("  Writes pause for a second or two while a new leader is elected.");
+        out.println("  show the leader:  " + Launcher.typed() + " agent cluster list --pid "
                 + network.processes().pid(NetworkHome.controllerName(other)));
-        out.println("  start it again:   " + Launcher.typed() + " controller run " + home.controllerFile(led)
-                + "   (it catches up by itself; stop it with Ctrl-C)");
+        out.println("  restart it:       " + Launcher.typed() + " controller run " + home.controllerFile(led)
+                + "   (it catches up automatically; stop it with Ctrl-C)");
         out.println("  With fewer than " + (home.controllers() / 2 + 1)
-                + " controllers nothing can be changed, but routers still connect services.");
+                + " controllers there is no quorum: writes fail, but dials still work.");
     }
 
     private static void line(ClusteredNetwork network, PrintStream out, String name, String role) {

@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "quickstart",
-        description = "A whole network on this machine, and one verified encrypted exchange over it.")
+        description = "Start a complete network on this machine and verify an encrypted round trip through it.")
 public final class QuickstartCommand implements Callable<Integer> {
     /** Environment variable, and system property that precedes it, with the level of our log lines. */
     public static final String LOG_LEVEL = "ZITI_PEKKO_LOG";
@@ -55,45 +55,46 @@ public final class QuickstartCommand implements Callable<Integer> {
     private static final long EXCHANGED = 32L << 20;
     private static final int BESIDES = 4;
 
-    @Option(names = "--home", description = "Folder of the network. It stays (default: a temporary folder).")
+    @Option(names = "--home", description = "Folder for the network's files, kept between runs (default: a temporary folder).")
     Path home = Path.of("");
 
     @Option(
             names = "--port-base",
-            description = "Port of the controller; routers follow (default: ${DEFAULT-VALUE}). 0: any that are free.")
+            description = "Controller port; the other nodes use the ports after it. 0 picks free ports (default:"
++ " ${DEFAULT-VALUE}).")
     int portBase = 1280;
 
-    @Option(names = "--routers", description = "How many routers (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--routers", description = "Number of routers (default: ${DEFAULT-VALUE}).")
     int routers = 2;
 
     @Option(
             names = "--controllers",
             description =
-                    "How many controllers (default: ${DEFAULT-VALUE}). With several, each node is a process of its"
-                            + " own that you may kill.")
+                    "Number of controllers. With an HA cluster, each node runs as a separate process that you"
++ " can kill (default: ${DEFAULT-VALUE}).")
     int controllers = 1;
 
     @Option(
             names = "--address",
-            description = "Name or IP address of this machine for phones, containers and other machines (default: only"
-                    + " this machine can connect).")
+            description = "Host name or IP address to advertise, so that phones, containers and other machines can"
++ " connect (default: localhost only).")
     String address = "localhost";
 
     @Option(
             names = {"-u", "--username"},
-            description = "Administrator (default: ${DEFAULT-VALUE}).")
+            description = "Administrator's username (default: ${DEFAULT-VALUE}).")
     String user = "admin";
 
     @Option(
             names = {"-p", "--password"},
-            description = "The administrator's password (default: a random one, which is printed).")
+            description = "Administrator's password (default: generate one and print it).")
     String password = "";
 
-    @Option(names = "--once", description = "End after the exchange. The exit code is 0 if all checks passed.")
+    @Option(names = "--once", description = "Exit after the round trip, with exit code 0 if all checks passed.")
     boolean once;
 
     @Formerly("--rehearse")
-@Option(names = "--training-run", hidden = true, description = "Use the network for a while after the exchange.")
+@Option(names = "--training-run", hidden = true, description = "Exercise the network after the round trip, to train the JVM's class archive.")
     boolean trainingRun;
 
     private final PrintStream out = System.out;
@@ -113,7 +114,8 @@ public final class QuickstartCommand implements Callable<Integer> {
     public Integer call() {
         if (controllers == 2) {
             // Two need both for a majority, so either one's end stops all changes.
-            throw new CommandFailure("--controllers 2: two are no safer than one; 3 can lose one, 5 can lose two");
+            throw new CommandFailure("--controllers 2: two are no safer than one, because quorum needs both; 3 tolerate one"
++ " failure, 5 tolerate two");
         }
         Path folder = folder();
         try {
@@ -138,17 +140,17 @@ public final class QuickstartCommand implements Callable<Integer> {
         began = System.nanoTime();
         NetworkHome files = network(folder, portBase == 0 ? freePorts() : portBase);
         if (files.holdsOther()) {
-            throw new CommandFailure("--home " + files.folder() + " has a network with another number of controllers:"
-                    + " repeat --controllers of its first start, or choose another folder");
+            throw new CommandFailure("--home " + files.folder() + " has a network with a different number of controllers: use the --controllers of its first"
++ " run, or choose another folder");
         }
         if (files.lacksAddress()) {
-            throw new CommandFailure("--home " + files.folder() + " has a network without the address " + address
-                    + ": repeat --address of its first start, or choose another folder");
+            throw new CommandFailure("--home " + files.folder() + " has a network that does not advertise " + address
+                    + ": use the --address of its first run, or choose another folder");
         }
         if (files.differs()) {
-            throw new CommandFailure("--home " + files.folder() + " has a network with other ports or fewer routers:"
-                    + " repeat --port-base and --routers of its first start, or choose another folder. "
-                    + files.controllerFile() + " has its first port, at ctrl.listener");
+            throw new CommandFailure("--home " + files.folder() + " has a network with different ports or fewer routers: use the --port-base and --routers of"
++ " its first run, or choose another folder. "
+                    + files.controllerFile() + " shows its first port, in ctrl.listener");
         }
         requireFreePorts(files);
         LocalNetwork network = new LocalNetwork(files);
@@ -175,7 +177,7 @@ public final class QuickstartCommand implements Callable<Integer> {
                 () -> TracedSystem.ofApplication("applications", LocalSystem.config("ziti-router-node")), besides);
         try {
             boolean again = files.exists();
-            out.println("ziti-pekko quickstart in " + files.folder() + (again ? " (found again)" : ""));
+            out.println("ziti-pekko quickstart in " + files.folder() + (again ? " (existing network)" : ""));
             if (again) {
                 start(network, nodes, besides);
             } else {
@@ -189,7 +191,7 @@ public final class QuickstartCommand implements Callable<Integer> {
                     throw e;
                 }
                 // The network belongs to its user, who may have deleted the example.
-                say("exchange", "the network runs, but " + e.getMessage());
+                say("exchange", "the network is running, but " + e.getMessage());
             }
             if (!again) {
                 openToAll(network);
@@ -229,12 +231,12 @@ public final class QuickstartCommand implements Callable<Integer> {
                     ? Files.createTempDirectory("ziti-pekko-")
                     : Files.createDirectories(home);
             if (!Files.isWritable(folder)) {
-                throw new CommandFailure("--home " + folder + " cannot be written: choose another folder");
+                throw new CommandFailure("--home " + folder + " is not writable: choose another folder");
             }
             return folder;
         } catch (IOException e) {
             throw new CommandFailure(
-                    "--home " + home + " cannot be made: " + Explanation.of(e) + ": choose another folder", e);
+                    "--home " + home + " cannot be created: " + Explanation.of(e) + ": choose another folder", e);
         }
     }
 
@@ -243,7 +245,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             Optional<String> obstacle = FreePorts.obstacle(port);
             if (obstacle.isPresent()) {
                 throw new CommandFailure(
-                        "port " + port + " cannot be used (--port-base chooses others): " + obstacle.get());
+                        "port " + port + " is unavailable (choose other ports with --port-base): " + obstacle.get());
             }
         }
     }
@@ -257,7 +259,7 @@ public final class QuickstartCommand implements Callable<Integer> {
         ControllerInit.check(user, password, ControllerInit.DEFAULT_NAME);
         files.prepare();
         PkiFolder.write(files.administratorFile(), user + "\n" + password + "\n", "rw-------");
-        say("certificates", "root, intermediate and controller " + names(files));
+        say("certificates", "root CA, intermediate CA and controller " + names(files));
         nodes.startNew(user, password);
         sayControllers(files);
         network.login(user, password);
@@ -272,14 +274,14 @@ public final class QuickstartCommand implements Callable<Integer> {
                 CompletableFuture.supplyAsync(() -> network.enrollIdentity(HOST, "hosts"), besides));
         for (int i = 0; i < routers; i++) {
             Foreground.await(enrolling.get(i));
-            say("router", NetworkHome.routerName(i) + " enrolled, at localhost:" + files.routerPort(i));
+            say("router", NetworkHome.routerName(i) + " enrolled, listening on localhost:" + files.routerPort(i));
         }
         Foreground.await(configuring);
-        say("service", SERVICE + ", encrypted end to end, with its policies");
+        say("service", SERVICE + ", end-to-end encrypted, with its policies");
         identities.forEach(Foreground::await);
         say("identities", CLIENT + " and " + HOST + " enrolled");
         nodes.awaitMesh();
-        say("links", "every router is linked with every other");
+        say("links", "all routers linked in a full mesh");
         files.complete();
     }
 
@@ -291,7 +293,7 @@ public final class QuickstartCommand implements Callable<Integer> {
 
     private void sayControllers(NetworkHome files) {
         for (int i = 0; i < files.controllers(); i++) {
-            say("controller", NetworkHome.controllerName(i) + " answers at https://" + files.apiAddress(i));
+            say("controller", NetworkHome.controllerName(i) + " listening on https://" + files.apiAddress(i));
         }
     }
 
@@ -332,11 +334,11 @@ public final class QuickstartCommand implements Callable<Integer> {
             Foreground.await(starting.get(i));
             say(
                     "router",
-                    NetworkHome.routerName(i) + " at localhost:"
+                    NetworkHome.routerName(i) + " listening on localhost:"
                             + network.home().routerPort(i));
         }
         nodes.awaitMesh();
-        say("links", "every router is linked with every other");
+        say("links", "all routers linked in a full mesh");
     }
 
     private VerifiedExchange.Result exchange(LocalNetwork network, ActorSystem<?> applications, boolean again) {
@@ -347,7 +349,7 @@ public final class QuickstartCommand implements Callable<Integer> {
                     SERVICE,
                     // The user of an older network may have deleted the service.
                     Duration.ofSeconds(again ? 5 : 60));
-            say("host", "identity " + HOST + " hosts " + SERVICE + " and listens on no port");
+            say("host", "identity " + HOST + " hosts " + SERVICE + " without listening on any port");
             ZitiIdentityFile client = ZitiIdentityFile.read(network.home().identityFile(CLIENT));
             VerifiedExchange.Result result = VerifiedExchange.exchange(applications, client, SERVICE, EXCHANGED);
             if (trainingRun) {
@@ -356,7 +358,7 @@ public final class QuickstartCommand implements Callable<Integer> {
             }
             return result;
         } catch (IOException e) {
-            throw new CommandFailure("an identity file cannot be read: " + Explanation.of(e), e);
+            throw new CommandFailure("cannot read an identity file: " + Explanation.of(e), e);
         }
     }
 
@@ -365,12 +367,12 @@ public final class QuickstartCommand implements Callable<Integer> {
                 "exchange",
                 String.format(
                         Locale.ROOT,
-                        "%d MiB there and back in %.2f s (%.0f MB/s each way at once), SHA-256 equal",
+                        "%d MiB echoed in %.2f s (%.0f MB/s in each direction), SHA-256 equal",
                         r.bytes() >> 20,
                         r.seconds(),
                         r.bytes() / 1e6 / r.seconds()));
         out.printf(
-                "      circuit %s over %s%s; encrypted from end to end%n",
+                "      circuit %s via %s%s; end-to-end encrypted%n",
                 r.connection().circuitId(), r.connection().router(), again ? "" : ", a link and the host's router");
         out.printf(Locale.ROOT, "      sha256 %s%n", r.sha256());
     }
@@ -382,18 +384,18 @@ public final class QuickstartCommand implements Callable<Integer> {
         }
         out.println();
         String program = Launcher.typed();
-        out.println("What to type next, in another terminal:");
+        out.println("Next steps, in another terminal:");
         out.println("  log in:           " + program + " edge login " + files.apiAddress() + " -u " + quoted(user)
                 + " -p " + quoted(password) + " --ca "
                 + quoted(files.authorities().toString()));
-        out.println("  look around:      " + program + " edge list services");
+        out.println("  list services:    " + program + " edge list services");
         if (files.hasConsole()) {
-            out.println("  the console:      https://" + files.apiAddress() + "/zac/");
+            out.println("  open the console: https://" + files.apiAddress() + "/zac/");
         }
         out.println("  use the service:  " + program + " proxy " + SERVICE + ":9090 -i "
                 + quoted(files.identityFile(CLIENT).toString()));
         out.println("                    echo hello | nc -w 3 localhost 9090");
-        out.println("  stop:             Ctrl-C here; this finds everything again: " + sameAgain(files));
+        out.println("  stop:             Ctrl-C here; to restart with the same data: " + sameAgain(files));
     }
 
     /** The command that starts this network again. The nodes' files name the ports, so the next start needs the same. */

@@ -107,7 +107,7 @@ final class VerifiedExchange {
         double seconds = (System.nanoTime() - start) / 1e9;
         String there = HexFormat.of().formatHex(sent.digest());
         if (!there.equals(back)) {
-            throw new NodeException("the exchange failed: SHA-256 " + there + " was sent, " + back + " came back");
+            throw new NodeException("the exchange failed: sent SHA-256 " + there + ", received " + back);
         }
         if (!connection.encrypted()) {
             throw new NodeException("the exchange failed: the connection was not encrypted");
@@ -130,7 +130,7 @@ final class VerifiedExchange {
         } catch (ExecutionException e) {
             throw new NodeException("the exchange failed: " + Explanation.of(e), e);
         } catch (TimeoutException e) {
-            throw new NodeException("the exchange failed: nothing for " + PATIENCE.toSeconds() + " s", e);
+            throw new NodeException("the exchange failed: timed out after " + PATIENCE.toSeconds() + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NodeException("interrupted", e);

@@ -71,7 +71,7 @@ class MainIT {
                         "-s3cret",
                         "tr0ub4dor",
                         "--pasword=hunter2"))
-                .contains("there is no option '--pasword'")
+                .contains("unknown option '--pasword'")
                 .doesNotContain("s3cret", "tr0ub4dor", "hunter2");
         assertThat(refused("edge", "login", "localhost:1", "tr0ub4dor")).doesNotContain("tr0ub4dor");
     }
@@ -79,14 +79,14 @@ class MainIT {
     @Test
     void aRoleIsNoFileOfArgumentsWhereAFileHasItsName() {
         assertThat(Files.exists(Path.of("pom.xml"))).isTrue();
-        assertThat(refused("edge", "@pom.xml")).contains("there is no command '@pom.xml'");
+        assertThat(refused("edge", "@pom.xml")).contains("unknown command '@pom.xml'");
     }
 
     @Test
     void anUnknownCommandMayBeOneOfOpenZitisCommandLine() {
         assertThat(refused("edge", "db", "snapshot"))
-                .contains("there is no command 'db';")
-                .contains("'ziti' may have it");
+                .contains("unknown command 'db';")
+                .contains("'ziti' CLI may have it");
         assertThat(refused("pki", "unknown")).doesNotContain("'ziti'");
     }
 

@@ -32,7 +32,7 @@ record Applications(ActorSystem<Void> system, ZitiContext ziti) {
             file = ZitiIdentityFile.read(identity);
         } catch (IOException e) {
             throw new CommandFailure(
-                    "-i " + identity + " cannot be read: " + Explanation.of(e) + " (make it with '"
+                    "-i " + identity + " cannot be read: " + Explanation.of(e) + " (create it with '"
                             + ProgramName.typed() + " enroll TOKEN.jwt')",
                     e);
         }
@@ -41,8 +41,7 @@ record Applications(ActorSystem<Void> system, ZitiContext ziti) {
         SSLContext tls = SslContexts.anonymousClient(file.trust());
         Optional<Credentials> credentials = proof.credentials(hasCertificate, url, tls);
         if (credentials.isEmpty() && !hasCertificate) {
-            throw new CommandFailure("-i " + identity + " holds no certificate: add -u USER, -e TOKEN.jwt, --browser or"
-                    + " --device to log in");
+            throw new CommandFailure("-i " + identity + " has no certificate: log in with -u USER, -e TOKEN.jwt, --browser or --device");
         }
         ZitiOptions options = ZitiOptions.DEFAULTS.withLogin(proof.login(url, tls));
         ActorSystem<Void> system = TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));

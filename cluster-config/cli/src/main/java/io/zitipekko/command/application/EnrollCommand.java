@@ -24,48 +24,49 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "enroll",
         description =
-                "Exchange an enrollment token for an identity file. Some tokens need options: -u for a password; -c and"
-                        + " -k for a certificate of another authority; -e, --browser or --device for the token of a"
-                        + " whole network ('edge list network-jwts').")
+                "Enroll an identity and write its identity file. Some tokens need more options: -u for a"
++ " password (updb); -c and -k for a third-party CA certificate; -e, --browser or --device"
++ " for a network JWT ('edge list network-jwts').")
 public final class EnrollCommand implements Runnable {
-    @Parameters(arity = "0..1", paramLabel = "TOKEN.jwt", description = "File with the token.")
+    @Parameters(arity = "0..1", paramLabel = "TOKEN.jwt", description = "Enrollment token file.")
     Path token = Path.of("");
 
     @Option(
             names = {"-j", "--jwt"},
             paramLabel = "FILE",
-            description = "File with the token, in place of the argument.")
+            description = "Enrollment token file, instead of the argument.")
     Path jwt = Path.of("");
 
     @Option(
             names = {"-o", "--out"},
-            description = "Identity file to write (default: the token file's name with .json).")
+            description = "Identity file to write (default: the token file's name, with .json).")
     Path out = Path.of("");
 
     @Option(
             names = {"-c", "--cert"},
             paramLabel = "FILE",
-            description = "PEM file of the certificate. Keep it: the identity file refers to it.")
+            description = "Certificate from a third-party CA (PEM). Keep the file: the identity file refers to it.")
     Path certificate = Path.of("");
 
     @Option(
             names = {"-k", "--key"},
             paramLabel = "FILE",
-            description = "PEM file of the certificate's key. Keep it, too.")
+            description = "Private key of that certificate (PEM). Keep this file too.")
     Path key = Path.of("");
 
     @Option(
             names = {"-n", "--idname"},
-            description = "Name of the new identity, if the token enrolls any certificate of an authority.")
+            description = "Name of the new identity, for CA auto-enrollment.")
     String name = "";
 
     @Option(
             names = "--no-cert",
             description =
-                    "With -e, --browser or --device: get no certificate. Later log-ins then need such a token again.")
+                    "With -e, --browser or --device: do not request a certificate. Every login then needs an"
++ " external JWT.")
     boolean withoutCertificate;
 
-    @Option(names = "--rm", description = "Delete the token's file after the enrollment.")
+    @Option(names = "--rm", description = "Delete the token file after enrollment.")
     boolean remove;
 
     @Mixin
@@ -75,20 +76,20 @@ public final class EnrollCommand implements Runnable {
     public void run() {
         Path source = jwt.toString().isEmpty() ? token : jwt;
         if (source.toString().isEmpty()) {
-            throw new CommandFailure("no token was given: add its file, e.g. 'enroll alice.jwt'");
+            throw new CommandFailure("no enrollment token given: pass its file, e.g. 'enroll alice.jwt'");
         }
         Path file = out.toString().isEmpty()
                 ? source.resolveSibling(source.getFileName().toString().replaceFirst("\\.jwt$", "") + ".json")
                 : out;
         if (Files.exists(file) && !WholeFile.isDevice(file)) {
             throw new CommandFailure(
-                    file + " exists: choose another file with -o. Remove this one only if nobody needs its key");
+                    file + " already exists: choose another file with -o. Delete it only if its key is no longer needed");
         }
         String text = TokenFile.read(source);
         // The token works only once, so check first that the result can be saved.
         PkiFolder.requireWritable(file);
         PkiFolder.write(file, enrolled(text).toJson(), "rw-------");
-        TokenFile.linesBeside(file).println("enrolled; the identity is in " + file);
+        TokenFile.linesBeside(file).println("enrolled; identity written to " + file);
         if (remove) {
             delete(source);
         }
@@ -101,7 +102,7 @@ public final class EnrollCommand implements Runnable {
             case "ottca", "ca" -> {
                 if (certificate.toString().isEmpty() || key.toString().isEmpty()) {
                     throw new CommandFailure(
-                            "this token needs a certificate of another authority: add -c FILE and -k FILE");
+                            "this token needs a certificate from a third-party CA: add -c FILE and -k FILE");
                 }
                 yield Enrollment.withCertificate(
                         text, absolute(certificate), absolute(key), name.isEmpty() ? null : name);
@@ -113,16 +114,16 @@ public final class EnrollCommand implements Runnable {
 
     private ZitiIdentityFile withPassword(String text) {
         if (proof.user.isEmpty()) {
-            throw new CommandFailure("this token is for a user name and a password: add -u USER");
+            throw new CommandFailure("this token enrolls a username and password: add -u USER");
         }
-        String password = Passwords.given("-p", proof.password, "new password of " + proof.user);
+        String password = Passwords.given("-p", proof.password, "new password for " + proof.user);
         return Enrollment.withPassword(text, new Credentials.Password(proof.user, password));
     }
 
     private ZitiIdentityFile withExternalToken(String text) {
         if (!proof.hasToken()) {
             throw new CommandFailure(
-                    "this token also needs a token of an identity provider: add -e FILE, --browser or --device");
+                    "this token also needs an external JWT: add -e FILE, --browser or --device");
         }
         ZitiIdentityFile controller = Enrollment.controller(text);
         String url =

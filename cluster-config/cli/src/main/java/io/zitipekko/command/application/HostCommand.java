@@ -17,14 +17,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code host SERVICE HOST:PORT}: connects each client of a service to a TCP server. */
-@Command(name = "host", description = "Host a service: connect its clients to a TCP server.")
+@Command(name = "host", description = "Host a service: forward its connections to a TCP server.")
 public final class HostCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(HostCommand.class);
 
     @Parameters(index = "0", paramLabel = "SERVICE", description = "Service to host.")
     String service = "";
 
-    @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Address of the server, e.g. localhost:80.")
+    @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Server address, e.g. localhost:80.")
     String address = "";
 
     
@@ -46,7 +46,7 @@ public final class HostCommand implements Callable<Integer> {
                 .bind(service, BindOptions.DEFAULTS.withKeepsTrying(true).withDecidesItself(true))
                 .to(Sink.foreach(target::serve))
                 .run(app.system()));
-        LOG.info("service {} is hosted over {}", service, binding.routers());
+        LOG.info("service {} is hosted on routers {}", service, binding.routers());
         return Foreground.untilStopped(
                 () -> binding.unbind().thenCompose(d -> {
                     app.system().terminate();

@@ -34,7 +34,7 @@ record HostTarget(ActorSystem<?> system, TransportAddress address) {
         if (sendsDatagrams(client)) {
             refuse(
                     client,
-                    "this host carries TCP only, and the client sends UDP: let a router's tunneler host the service");
+                    "'host' forwards TCP only, but the client sends UDP: host this service with a router's tunneler");
             return;
         }
         CompletableFuture<Flow<ByteString, ByteString, NotUsed>> accepted = new CompletableFuture<>();
@@ -69,11 +69,11 @@ record HostTarget(ActorSystem<?> system, TransportAddress address) {
                 client.service(),
                 reason,
                 more -> LOG.warn(
-                        "{}: a connection from {} failed: {}{}", client.service(), name(client), reason, more));
+                        "{}: connection from {} failed: {}{}", client.service(), name(client), reason, more));
         client.refuse(reason);
     }
 
     private static String name(IncomingConnection client) {
-        return client.dialerIdentityName().orElse("somebody");
+        return client.dialerIdentityName().orElse("an unknown identity");
     }
 }

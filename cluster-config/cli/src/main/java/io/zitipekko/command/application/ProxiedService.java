@@ -38,7 +38,7 @@ final class ProxiedService {
                 .knownService(name)
                 .thenAccept(service -> {
                     if (!service.mayDial()) {
-                        throw new ZitiException("no policy lets this identity dial it");
+                        throw new ZitiException("no service policy lets this identity dial it");
                     }
                 })
                 .whenComplete((found, failure) -> {
@@ -48,7 +48,7 @@ final class ProxiedService {
                     }
                     retrying.log(
                             LOG::warn,
-                            "service '" + name + "' cannot be offered, retrying: " + Explanation.of(failure));
+                            "service '" + name + "' is unavailable, retrying: " + Explanation.of(failure));
                     app.system()
                             .scheduler()
                             .scheduleOnce(
@@ -73,7 +73,7 @@ final class ProxiedService {
                             String.valueOf(ZitiException.unwrapped(failure).getMessage());
                     failures.tell(name, reason, more -> LOG.warn("{}: {}{}", name, reason, more));
                 } else {
-                    LOG.debug("{}: circuit {} over router {}", name, connection.circuitId(), connection.router());
+                    LOG.debug("{}: circuit {} via router {}", name, connection.circuitId(), connection.router());
                 }
             });
             return connected;

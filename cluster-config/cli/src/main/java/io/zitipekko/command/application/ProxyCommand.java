@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code proxy SERVICE:PORT}: connects each client of a local port to a service. */
-@Command(name = "proxy", description = "Offer services at local ports.")
+@Command(name = "proxy", description = "Proxy local TCP ports to services.")
 public final class ProxyCommand implements Callable<Integer> {
     /** The system lowers it to its own limit. Clients beyond it wait a second or longer. */
     private static final int BACKLOG = 4_096;
@@ -25,7 +25,7 @@ public final class ProxyCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "SERVICE:PORT",
-            description = "Service, and the local port to offer it at.")
+            description = "Service to dial, and the local port to listen on.")
     List<String> services = List.of();
 
     
@@ -33,7 +33,7 @@ public final class ProxyCommand implements Callable<Integer> {
     @Mixin
     IdentityOptions identity = new IdentityOptions();
 
-    @Option(names = "--bind", description = "Local address to listen at (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--bind", description = "Local address to listen on (default: ${DEFAULT-VALUE}).")
     String bind = "127.0.0.1";
 
     private record Offered(String service, int port) {}

@@ -15,14 +15,14 @@ import picocli.CommandLine.Parameters;
 /** {@code agent cluster …}: asks a controller that runs on this machine as the same user. Needs no log-in. */
 @Command(
         name = "agent",
-        description = "Operate a controller that runs on this machine.",
+        description = "Manage a node that runs on this machine. Needs no login.",
         subcommands = AgentCommand.Cluster.class)
 public final class AgentCommand {
     private AgentCommand() {}
 
     @Command(
             name = "cluster",
-            description = "Begin a network, and add, remove and list its controllers.",
+            description = "Initialize an HA cluster and manage its members.",
             subcommands = {Init.class, Add.class, Remove.class, ListMembers.class, Transfer.class})
     static final class Cluster {}
 
@@ -30,17 +30,17 @@ public final class AgentCommand {
     abstract static class Call implements Runnable {
         @Option(
                 names = {"-p", "--pid"},
-                description = "Process id of the controller, if several run here.")
+                description = "Process id of the node, if several run on this machine.")
         @Nullable
         Long pid;
 
         @Option(
                 names = {"-i", "--app-id"},
-                description = "Id of the controller, if several run here.")
+                description = "Node id, if several nodes run on this machine.")
         @Nullable
         String id;
 
-        @Option(names = "--timeout", description = "Longest time to wait for the answer (default: ${DEFAULT-VALUE}).")
+        @Option(names = "--timeout", description = "How long to wait for the response (default: ${DEFAULT-VALUE}).")
         String timeout = "10m";
 
         @Override
@@ -66,9 +66,9 @@ public final class AgentCommand {
 
     @Command(
             name = "init",
-            description = "Begin a network at a controller without data, and create its first administrator.")
+            description = "Initialize a new cluster on an empty controller, and create the first administrator.")
     static final class Init extends Call {
-        @Parameters(index = "0", paramLabel = "USER", description = "User name, 4 to 100 characters.")
+        @Parameters(index = "0", paramLabel = "USER", description = "Username, 4 to 100 characters.")
         String user = "";
 
         @Parameters(index = "1", paramLabel = "PASSWORD", description = "Password, 5 to 100 characters.")
@@ -90,19 +90,19 @@ public final class AgentCommand {
 
     @Command(
             name = "add",
-            description = "Add a controller to the network. At a controller without data: add it to the network of the"
-                    + " controller at ADDRESS.")
+            description = "Add a controller to the cluster. On an empty controller: join the cluster of the"
++ " controller at ADDRESS.")
     static final class Add extends Call {
         @Parameters(
                 paramLabel = "ADDRESS",
-                description = "Control address of the other controller, e.g. tls:ctrl2.example.net:1280.")
+                description = "Control plane address of the other controller, e.g. tls:ctrl2.example.net:1280.")
         String address = "";
 
         @Option(
                 names = "--voter",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Whether its vote counts for a majority (default: true).")
+                description = "Add it as a voting member, which counts toward quorum (default: true).")
         boolean voter = true;
 
         @Override
@@ -111,7 +111,7 @@ public final class AgentCommand {
         }
     }
 
-    @Command(name = "remove", description = "Remove a controller from the network.")
+    @Command(name = "remove", description = "Remove a controller from the cluster.")
     static final class Remove extends Call {
         @Parameters(paramLabel = "ID", description = "Id of the controller to remove.")
         String member = "";
@@ -122,7 +122,7 @@ public final class AgentCommand {
         }
     }
 
-    @Command(name = "list", description = "List the controllers of the network.")
+    @Command(name = "list", description = "List the cluster members.")
     static final class ListMembers extends Call {
         @Override
         MemberCall call() {
@@ -135,12 +135,12 @@ public final class AgentCommand {
         }
     }
 
-    @Command(name = "transfer-leadership", description = "Make another controller the leader.")
+    @Command(name = "transfer-leadership", description = "Transfer Raft leadership to another controller.")
     static final class Transfer extends Call {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "ID",
-                description = "Id of the next leader (default: the one that follows best).")
+                description = "Id of the new leader (default: the most up-to-date follower).")
         @Nullable
         String member;
 

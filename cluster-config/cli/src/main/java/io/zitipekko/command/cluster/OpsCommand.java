@@ -20,13 +20,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ops cluster …}: the controllers of a network, over the API with the saved log-in. */
-@Command(name = "ops", description = "Operate the network's controllers.", subcommands = OpsCommand.Cluster.class)
+@Command(name = "ops", description = "Operate the controller cluster.", subcommands = OpsCommand.Cluster.class)
 public final class OpsCommand {
     private OpsCommand() {}
 
     @Command(
             name = "cluster",
-            description = "Add, remove and list the controllers of the network, with the log-in of 'edge login'.",
+            description = "Manage the members of an HA cluster. All but 'recover' need 'edge login' first.",
             subcommands = {Add.class, Remove.class, ListMembers.class, Transfer.class, Recover.class})
     static final class Cluster {}
 
@@ -38,21 +38,21 @@ public final class OpsCommand {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    @Command(name = "add-member", aliases = "add", description = "Add a controller without data to the network.")
+    @Command(name = "add-member", aliases = "add", description = "Add an empty controller to the cluster.")
     static final class Add implements Runnable {
         @Parameters(
                 paramLabel = "ADDRESS",
-                description = "Control address of the new controller, e.g. tls:ctrl2.example.net:1280.")
+                description = "Control plane address of the new controller, e.g. tls:ctrl2.example.net:1280.")
         String address = "";
 
         @Option(
                 names = "--voter",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Whether its vote counts for a majority (default: true).")
+                description = "Add it as a voting member, which counts toward quorum (default: true).")
         boolean voter = true;
 
-        @Option(names = "--non-voting", description = "The same as --voter=false.")
+        @Option(names = "--non-voting", description = "Same as --voter=false.")
         boolean nonVoting;
 
         boolean hasVote() {
@@ -62,11 +62,11 @@ public final class OpsCommand {
         @Override
         public void run() {
             send("POST", "add-member", body().put("address", address).put("isVoter", hasVote()));
-            System.out.println("asked the new controller to join: 'ops cluster list' shows when it has");
+            System.out.println("asked the controller to join: check its progress with 'ops cluster list'");
         }
     }
 
-    @Command(name = "remove-member", aliases = "remove", description = "Remove a controller from the network.")
+    @Command(name = "remove-member", aliases = "remove", description = "Remove a controller from the cluster.")
     static final class Remove implements Runnable {
         @Parameters(paramLabel = "ID", description = "Id of the controller to remove.")
         String id = "";
@@ -78,7 +78,7 @@ public final class OpsCommand {
         }
     }
 
-    @Command(name = "list-members", aliases = "list", description = "List the controllers of the network.")
+    @Command(name = "list-members", aliases = "list", description = "List the cluster members.")
     static final class ListMembers implements Runnable {
         @Mixin
 JsonOutput json = new JsonOutput();
@@ -94,12 +94,12 @@ json.printData(members);
         }
     }
 
-    @Command(name = "transfer-leadership", description = "Make another controller the leader.")
+    @Command(name = "transfer-leadership", description = "Transfer Raft leadership to another controller.")
     static final class Transfer implements Runnable {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "ID",
-                description = "Id of the next leader (default: the one that follows best).")
+                description = "Id of the new leader (default: the most up-to-date follower).")
         String id = "";
 
         @Override
@@ -112,15 +112,15 @@ json.printData(members);
     @Command(
             name = "recover",
             description =
-                    "Make a stopped controller the only one of its network, after most of the others were lost for good."
-                            + " Changes that this controller does not have are lost.")
+                    "Recover from permanent loss of quorum: make this stopped controller the only cluster"
++ " member. Changes that it has not received are lost.")
     static final class Recover implements Runnable {
-        @Parameters(paramLabel = "CONFIG.yml", description = "Configuration file of the controller.")
+        @Parameters(paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");
 
         @Option(
                 names = {"-y", "--yes"},
-                description = "Do not ask.")
+                description = "Do not ask for confirmation.")
         boolean yes;
 
         @Override
@@ -128,25 +128,25 @@ json.printData(members);
             ControllerConfig config = ControllerConfigReader.read(file);
             SoleMember.End end = ClusterRecovery.end(config);
             System.out.println(
-                    "the data of this controller ends at election " + end.election() + ", change " + end.change()
+                    "last Raft entry: term " + end.election() + ", index " + end.change()
                             + ", " + end.writtenAt().truncatedTo(ChronoUnit.SECONDS)
-                            + ". If several controllers remain, recover the one with the newest election, and of those the one with"
-                            + " the newest change");
+                            + ". If several controllers survived, recover the one with the highest term, then the highest"
++ " index");
             System.err.println(
-                    "WARNING: this is the last resort. If a majority of the controllers can be started again,"
-                            + " start them instead.\n"
-                            + "After this, the other controllers must never run with their present data: they would be a second"
-                            + " network with the same name. Empty their data folders, and add them anew.");
+                    "WARNING: this is a last resort. If you can restart a majority of the controllers, do that"
++ " instead.\nAfter recovery, never start the other controllers with their current data: they"
++ " would form a second cluster with the same name. Empty their data folders, then add them"
++ " again.");
             if (!yes) {
                 Console console = System.console();
-                String answer = console == null ? null : console.readLine("Go on? Type 'yes': ");
+                String answer = console == null ? null : console.readLine("Continue? Type 'yes': ");
                 if (!"yes".equals(answer)) {
-                    throw new CommandFailure("nothing was changed (without a terminal, --yes answers the question)");
+                    throw new CommandFailure("aborted, nothing changed (without a terminal, confirm with --yes)");
                 }
             }
             ClusterRecovery.run(config);
             System.out.println(
-                    "this controller is the only one of its network now: start it, then add the others anew");
+                    "this controller is now the only cluster member: start it, then add the others again");
         }
     }
 }

@@ -17,21 +17,21 @@ import picocli.CommandLine.Parameters;
 /** {@code create config controller|router}: writes the smallest working node file. Users run it as it is or extend it. */
 @Command(
         name = "create",
-        description = "Create the file of a new controller or router.",
+        description = "Generate files for a new controller or router.",
         subcommands = {CreateFileCommand.Config.class})
 public final class CreateFileCommand {
     private CreateFileCommand() {}
 
     @Command(
             name = "config",
-            description = "Create the smallest node file that works.",
+            description = "Generate a minimal config file.",
             subcommands = {Controller.class, Router.class})
     static final class Config {}
 
     static final class Output {
         @Option(
                 names = {"-o", "--output"},
-                description = "File to write (default: print the text).")
+                description = "File to write (default: standard output).")
         Path file = Path.of("");
 
         void write(String text) {
@@ -41,7 +41,7 @@ public final class CreateFileCommand {
                 return;
             }
             if (Files.exists(file) && !WholeFile.isDevice(file)) {
-                throw new CommandFailure(file + " exists: choose another with -o, or remove it");
+                throw new CommandFailure(file + " already exists: choose another file with -o, or delete it");
             }
             PkiFolder.write(file, text, "rw-r--r--");
             TokenFile.linesBeside(file).println("written to " + file);
@@ -56,28 +56,29 @@ public final class CreateFileCommand {
         }
     }
 
-    @Command(name = "controller", description = "Create a controller's file. It uses the certificates of 'pki create'.")
+    @Command(name = "controller", description = "Generate a controller config file that uses the certificates from 'pki create'.")
     static final class Controller implements Runnable {
         @Option(
                 names = "--address",
                 paramLabel = "HOST:PORT",
                 description =
-                        "Address for routers, applications and administrators. Its certificate must contain the host"
-                                + " (default: ${DEFAULT-VALUE}).")
+                        "Address to advertise to routers, SDKs and administrators. The host must be a SAN of the"
++ " controller's certificate (default: ${DEFAULT-VALUE}).")
         String address = "localhost:1280";
 
         @Option(
                 names = "--cluster-address",
                 paramLabel = "HOST:PORT",
-                description = "Address for other controllers, at a port of its own (default: there are no others).")
+                description = "Address for Raft traffic in an HA cluster. Needs its own port (default: none, a standalone"
++ " controller).")
         String others = "";
 
-        @Option(names = "--name", description = "Name of the controller's certificate (default: ${DEFAULT-VALUE}).")
+        @Option(names = "--name", description = "Common name of the controller's certificate (default: ${DEFAULT-VALUE}).")
         String name = "ctrl1";
 
         @Option(
                 names = "--pki-root",
-                description = "Folder of the certificates, as for 'pki create' (default: ${DEFAULT-VALUE}).")
+                description = "PKI folder, as given to 'pki create' (default: ${DEFAULT-VALUE}).")
         Path pki = Path.of("pki");
 
         @Mixin
@@ -93,27 +94,26 @@ public final class CreateFileCommand {
         }
     }
 
-    @Command(name = "router", description = "Create a router's file. Then enroll the router with 'router enroll'.")
+    @Command(name = "router", description = "Generate a router config file. Next, run 'router enroll'.")
     static final class Router implements Runnable {
-        @Parameters(paramLabel = "NAME", description = "Folder for the router's certificates, e.g. its name.")
+        @Parameters(paramLabel = "NAME", description = "Folder for the router's certificates, usually its name.")
         String name = "";
 
         @Option(
                 names = "--address",
                 paramLabel = "HOST:PORT",
-                description = "Address for applications and other routers (default: ${DEFAULT-VALUE}).")
+                description = "Address to advertise to SDKs and other routers (default: ${DEFAULT-VALUE}).")
         String address = "localhost:3022";
 
         @Option(
                 names = "--controller",
                 paramLabel = "HOST:PORT",
-                description = "Address of the controller (default: ${DEFAULT-VALUE}).")
+                description = "Controller address (default: ${DEFAULT-VALUE}).")
         String controller = "localhost:1280";
 
         @Option(
                 names = "--tunneler",
-                description = "Let the router host services itself. Its tunneler must be enabled, see 'edge create"
-                        + " edge-router -t'.")
+                description = "Add a tunneler that hosts services. The router must allow it: see 'edge create edge-router -t'.")
         boolean tunneler;
 
         @Mixin

@@ -11,10 +11,10 @@ record AuthenticatorSetup(NewAuthenticator authenticator) {
     private static final int QUIET = 2;
 
     String text() {
-        return "This log-in needs one-time passwords. Scan the code with an authenticator app, or enter the secret"
-                + " below it:\n"
+        return "This login requires MFA. Scan the QR code with an authenticator app, or enter the secret"
++ " shown below it:\n"
                 + picture() + authenticator.provisioningUrl()
-                + "\nKeep these recovery codes. Each one works once in place of a one-time password:\n  "
+                + "\nSave these recovery codes. Each works once, in place of a TOTP code:\n  "
                 + String.join(" ", authenticator.recoveryCodes());
     }
 

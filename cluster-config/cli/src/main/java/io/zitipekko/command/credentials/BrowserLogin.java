@@ -64,7 +64,8 @@ record BrowserLogin(int port, Consumer<URI> browser) {
                                     .orElseThrow(
                                             () -> new CommandFailure(
                                                     "signer '" + provider.name()
-                                                            + "': its provider has no authorization_endpoint for browsers: use --device, or give a token with -e FILE")))
+                                                            + "': the identity provider has no authorization_endpoint: use --device, or pass a JWT with"
++ " -e FILE")))
                     .state(state)
                     .codeChallenge(verifier, CodeChallengeMethod.S256);
             provider.requestedAudience().ifPresent(audience -> request.customParameter("audience", audience));
@@ -75,7 +76,7 @@ record BrowserLogin(int port, Consumer<URI> browser) {
             throw provider.noToken(Explanation.of(e));
         } catch (TimeoutException e) {
             throw new CommandFailure(
-                    "nobody logged in with the browser within " + PATIENCE.toMinutes() + " minutes", e);
+                    "browser login timed out after " + PATIENCE.toMinutes() + " minutes", e);
         } catch (ExecutionException e) {
             throw new IllegalStateException("the wait for an answer never fails", e);
         } catch (InterruptedException e) {
@@ -94,8 +95,8 @@ record BrowserLogin(int port, Consumer<URI> browser) {
             return server;
         } catch (IOException e) {
             throw new CommandFailure(
-                    "port " + port + " of this machine cannot be used, but the browser must bring the answer there: "
-                            + Explanation.of(e) + "; or log in with --device, which needs no port",
+                    "port " + port + " on this machine is needed for the browser's redirect, but is unavailable: "
+                            + Explanation.of(e) + "; --device needs no port",
                     e);
         }
     }
@@ -117,15 +118,15 @@ record BrowserLogin(int port, Consumer<URI> browser) {
         try {
             AuthorizationResponse response = AuthorizationResponse.parse(answer);
             if (!state.equals(response.getState())) {
-                throw new CommandFailure("the browser brought the answer to another log-in: try again");
+                throw new CommandFailure("the browser's redirect belongs to a different login (state mismatch): try again");
             }
             if (!response.indicatesSuccess()) {
-                throw new CommandFailure("the provider refused the log-in: "
+                throw new CommandFailure("the identity provider refused the login: "
                         + reason(response.toErrorResponse().getErrorObject()));
             }
             return response.toSuccessResponse().getAuthorizationCode();
         } catch (ParseException e) {
-            throw new CommandFailure("the browser brought an answer that cannot be read: " + Explanation.of(e), e);
+            throw new CommandFailure("invalid authorization response from the browser: " + Explanation.of(e), e);
         }
     }
 
@@ -146,18 +147,18 @@ record BrowserLogin(int port, Consumer<URI> browser) {
                     .onExit();
             opener.thenAccept(ended -> {
                 if (ended.exitValue() != 0) {
-                    System.err.println("(no browser was opened: " + command.get(0) + " ended with code "
-                            + ended.exitValue() + "; open the address yourself, or use --device)");
+                    System.err.println("(could not open a browser: " + command.get(0) + " exited with code "
+                            + ended.exitValue() + "; open the URL yourself, or use --device)");
                 }
             });
         } catch (IOException e) {
-            System.err.println("(no browser was opened: " + command.get(0) + " does not run here)");
+            System.err.println("(could not open a browser: " + command.get(0) + " is not available)");
         }
     }
 
     private static String reason(ErrorObject refusal) {
         if (refusal.getCode() == null) {
-            return "it answered with status " + refusal.getHTTPStatusCode() + " and no reason";
+            return "HTTP status " + refusal.getHTTPStatusCode() + ", no reason given";
         }
         String description = refusal.getDescription();
         return refusal.getCode() + (description == null ? "" : ": " + description);

@@ -31,35 +31,35 @@ public final class CredentialOptions {
 
     @Option(
             names = {"-u", "--username"},
-            description = "User name.")
+            description = "Username.")
     public String user = "";
 
     @Option(
             names = {"-p", "--password"},
-            description = "Password (default: ask for it, or read it from standard input).")
+            description = "Password (default: prompt, or read from standard input).")
     public @Nullable String password;
 
     @Option(
             names = {"-e", "--ext-jwt"},
             paramLabel = "FILE",
-            description = "File with a token (JWT) of an identity provider.")
+            description = "File with an external JWT from an identity provider.")
     Path tokenFile = Path.of("");
 
-    @Option(names = "--browser", description = "Log in at an identity provider with a browser.")
+    @Option(names = "--browser", description = "Log in to an identity provider in a browser.")
     boolean browser;
 
     @Option(
             names = "--device",
-            description = "Log in at an identity provider on another device, by typing a code there.")
+            description = "Log in to an identity provider with a device code, on another device.")
     boolean device;
 
     @Option(
             names = "--signer",
             paramLabel = "NAME",
-            description = "Identity provider to use, if the network has several: the name of its ext-jwt-signer.")
+            description = "External JWT signer to use, if the network has several.")
     String signer = "";
 
-    @Option(names = "--no-oidc", description = "Open a legacy API session, even if the controller offers OIDC.")
+    @Option(names = "--no-oidc", description = "Use a legacy API session, even if the controller supports OIDC.")
     boolean stored;
 
     /** Whether the options say how to get a token of an identity provider. */
@@ -75,7 +75,7 @@ public final class CredentialOptions {
      */
     public Optional<Credentials> credentials(boolean hasCertificate, String url, SSLContext tls) {
         if (!user.isEmpty()) {
-            return Optional.of(new Credentials.Password(user, Passwords.given("-p", password, "password of " + user)));
+            return Optional.of(new Credentials.Password(user, Passwords.given("-p", password, "password for " + user)));
         }
         return hasCertificate || !hasToken()
                 ? Optional.empty()
@@ -99,11 +99,11 @@ public final class CredentialOptions {
 
     private static String code(OneTimeCodeRequest request) {
         if (request.attempt() > 1) {
-            System.err.println("that one-time password is wrong");
+            System.err.println("invalid TOTP code");
         } else {
             request.newAuthenticator().ifPresent(app -> System.err.println(new AuthenticatorSetup(app).text()));
         }
-        return Passwords.askCode("one-time password");
+        return Passwords.askCode("TOTP code");
     }
 
     private String token(String wanted, String url, SSLContext tls) {
@@ -112,7 +112,7 @@ public final class CredentialOptions {
         }
         JsonNode signers = new ManagementClient(url, List.of(), tls).signers();
         if (!browser && !device) {
-            throw new CommandFailure("the controller also requires a token of the identity provider '"
+            throw new CommandFailure("the controller also requires a JWT from the external signer '"
                     + chosen(signers, wanted).path("name").asText() + "': add -e FILE, --browser or --device");
         }
         // The network's authorities do not sign the provider's certificate. The controller verifies it in the same way.
@@ -135,12 +135,11 @@ public final class CredentialOptions {
         }
         throw new CommandFailure(
                 names.isEmpty()
-                        ? "the network accepts tokens of no identity provider: an administrator adds one with 'edge"
-                                + " create ext-jwt-signer', or enables it with 'edge update ext-jwt-signer NAME"
-                                + " --enabled'"
+                        ? "the network has no enabled external JWT signer: an administrator can add one with 'edge"
++ " create ext-jwt-signer', or enable one with 'edge update ext-jwt-signer NAME --enabled'"
                         : (wanted.isEmpty()
-                                        ? "the network has several identity providers"
-                                        : "there is no signer '" + wanted + "'")
+                                        ? "the network has several external JWT signers"
+                                        : "unknown signer '" + wanted + "'")
                                 + ": add --signer with one of " + String.join(", ", names));
     }
 }

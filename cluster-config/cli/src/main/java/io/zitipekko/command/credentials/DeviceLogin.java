@@ -40,7 +40,7 @@ final class DeviceLogin {
         if (page.isEmpty()
                 || begun.text("device_code").isBlank()
                 || begun.text("user_code").isBlank()) {
-            throw noCode(provider, "its answer lacks device_code, user_code or verification_uri");
+            throw noCode(provider, "the response lacks device_code, user_code or verification_uri");
         }
         System.err.println("log in on any device at:\n  " + page.get() + "\nwith the code:\n  "
                 + PlainText.of(begun.text("user_code")));
@@ -67,20 +67,20 @@ final class DeviceLogin {
                 pause += SLOWER_SECONDS;
             }
         }
-        throw new CommandFailure("nobody typed the code in time, or the provider kept failing"
+        throw new CommandFailure("the device code expired, or the identity provider kept failing"
                 + (lastFailure.isEmpty() ? "" : " (" + lastFailure + ")") + ": try again");
     }
 
     private static CommandFailure noCode(ExternalProvider provider, String reason) {
-        return new CommandFailure("signer '" + provider.name() + "': its provider gives no code: " + reason);
+        return new CommandFailure("signer '" + provider.name() + "': cannot get a device code: " + reason);
     }
 
     private static ProviderAnswer begin(ExternalProvider provider, CodeVerifier verifier) {
         URI endpoint = provider.metadata()
                 .address("device_authorization_endpoint")
                 .orElseThrow(() -> new CommandFailure("signer '" + provider.name()
-                        + "': its provider does not support log-ins with a code: use --browser, or give a token"
-                        + " with -e FILE"));
+                        + "': the identity provider does not support the device flow: use --browser, or pass a JWT"
++ " with -e FILE"));
         DeviceAuthorizationRequest.Builder request = new DeviceAuthorizationRequest.Builder(provider.client())
                 .scope(provider.scope())
                 .endpointURI(endpoint)

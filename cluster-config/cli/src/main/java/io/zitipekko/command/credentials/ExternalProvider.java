@@ -44,9 +44,8 @@ record ExternalProvider(
         }
         if (client.isEmpty() || !url.startsWith("https://")) {
             throw new CommandFailure("signer '" + name
-                    + "' has no https address or no client id for log-ins: an administrator sets them with"
-                    + " 'edge update ext-jwt-signer " + name + " --external-auth-url URL --client-id ID';"
-                    + " until then give a token with -e FILE");
+                    + "' has no https auth URL or no client id: an administrator can set them with 'edge update"
++ " ext-jwt-signer " + name + " --external-auth-url URL --client-id ID'; until then, pass a JWT with -e FILE");
         }
         Set<String> scopes = new LinkedHashSet<>(Set.of("openid"));
         signer.path("scopes").forEach(scope -> scopes.add(scope.asText()));
@@ -67,13 +66,13 @@ record ExternalProvider(
             ProviderAnswer document = calls.send(new HTTPRequest(HTTPRequest.Method.GET, uri));
             if (document.address("token_endpoint").isEmpty()) {
                 throw new CommandFailure(uri
-                        + " does not describe an OpenID provider: an administrator corrects --external-auth-url of the"
-                        + " ext-jwt-signer (status " + document.status() + ", no token_endpoint)");
+                        + " is not an OIDC discovery document: an administrator must fix the signer's"
++ " --external-auth-url (status " + document.status() + ", no token_endpoint)");
             }
             return document;
         } catch (IOException e) {
             throw new CommandFailure(
-                    "the identity provider cannot be asked at " + uri + ": " + SystemRoots.explained(e), e);
+                    "OIDC discovery failed at " + uri + ": " + SystemRoots.explained(e), e);
         }
     }
 
@@ -92,7 +91,7 @@ record ExternalProvider(
     }
 
     CommandFailure noToken(String reason) {
-        return new CommandFailure("signer '" + name + "': its provider gives no token: " + reason);
+        return new CommandFailure("signer '" + name + "': cannot get a token: " + reason);
     }
 
     /** The token in this answer that the network accepts. */
@@ -103,21 +102,21 @@ record ExternalProvider(
         String member = wantsIdToken ? "id_token" : "access_token";
         String token = answer.text(member);
         if (token.isEmpty()) {
-            throw noToken("its answer has no " + member);
+            throw noToken("the response has no " + member);
         }
         if (!new SessionToken(token).isAccessToken()) {
             throw new CommandFailure("signer '" + name
-                    + "': its provider's access token is no JWT, so the network cannot"
-                    + " read it: an administrator sets 'edge update ext-jwt-signer " + name + " --target-token ID'");
+                    + "': the access token is not a JWT, so the controller cannot verify it: an administrator"
++ " must run 'edge update ext-jwt-signer " + name + " --target-token ID'");
         }
         List<String> audiences = SessionToken.audiences(token);
         if (!audience.isEmpty() && !audiences.contains(audience)) {
-            throw new CommandFailure("signer '" + name + "': its provider's " + (wantsIdToken ? "ID" : "access")
+            throw new CommandFailure("signer '" + name + "': the " + (wantsIdToken ? "ID" : "access")
                     + " token is for " + (audiences.isEmpty() ? "no audience" : String.join(", ", audiences))
-                    + " (expected: for " + audience + "): an administrator "
+                    + " (expected: for " + audience + "): an administrator must "
                     + (wantsIdToken
-                            ? "sets 'edge update ext-jwt-signer " + name + " --audience " + client + "'"
-                            : "adds this audience at the provider, or sets 'edge update ext-jwt-signer " + name
+                            ? "run 'edge update ext-jwt-signer " + name + " --audience " + client + "'"
+                            : "add this audience at the identity provider, or run 'edge update ext-jwt-signer " + name
                                     + " --target-token ID --audience " + client + "'"));
         }
         return token;

@@ -52,7 +52,7 @@ record ProviderAnswer(int status, JsonNode json) {
     /** Why the provider refused. */
     String reason() {
         if (text("error").isEmpty()) {
-            return "it answered with status " + status + " and no reason";
+            return "HTTP status " + status + ", no reason given";
         }
         String description = text("error_description");
         return PlainText.of(text("error")) + (description.isEmpty() ? "" : ": " + PlainText.of(description));

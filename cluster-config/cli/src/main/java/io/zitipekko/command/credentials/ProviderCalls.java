@@ -28,7 +28,7 @@ record ProviderCalls(HttpsCalls http) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         } catch (IOException e) {
-            throw new IOException(uri.getAuthority() + " cannot be asked: " + Explanation.of(e), e);
+            throw new IOException(uri.getAuthority() + " cannot be reached: " + Explanation.of(e), e);
         }
     }
 }

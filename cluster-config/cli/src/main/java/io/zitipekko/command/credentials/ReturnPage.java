@@ -15,12 +15,12 @@ final class ReturnPage {
             "Referrer-Policy",
             "no-referrer");
 
-    static final String NOTHING = page("Nothing is here", "The command line waits for another page.");
+    static final String NOTHING = page("Page not found", "This port only receives the identity provider's redirect.");
 
     private static final String DONE =
-            page("Back to the command line", "The log-in continues there. You can close this page.");
+            page("Return to your terminal", "The login continues there. You can close this page.");
     private static final String REFUSED = page(
-            "The identity provider refused the log-in", "The command line shows its reason. You can close this page.");
+            "The identity provider refused the login", "Your terminal shows the reason. You can close this page.");
 
     private ReturnPage() {}
 

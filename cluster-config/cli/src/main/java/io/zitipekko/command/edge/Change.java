@@ -61,7 +61,7 @@ JsonOutput json = new JsonOutput();
         }
         tags.addTo(fields);
         if (fields.isEmpty()) {
-            throw new CommandFailure("nothing to change was given: see --help");
+            throw new CommandFailure("nothing to update: see --help for the options");
         }
     }
 

@@ -92,7 +92,7 @@ fields.addTo(body);
 
     @Command(
             name = "transit-router",
-            description = "Create a router to which no SDK connects, and its one-time enrollment token.")
+            description = "Create a transit router, which accepts no SDK connections, and its one-time enrollment token.")
     static final class TransitRouter extends Creation.Tagged {
         @Mixin
         Named named = new Named();
@@ -132,7 +132,7 @@ create("services", fields.addTo(body, client()));
         }
     }
 
-    @Command(name = "config", description = "Create a config: settings for applications, as JSON.")
+    @Command(name = "config", description = "Create a config: JSON settings for the applications that use a service.")
     static final class Config extends Creation.Tagged {
         @Mixin
         Named named = new Named();
@@ -140,28 +140,28 @@ create("services", fields.addTo(body, client()));
         @Parameters(index = "1", paramLabel = "TYPE", description = "Config type, e.g. intercept.v1.")
         String type = "";
 
-        @Parameters(index = "2", arity = "0..1", paramLabel = "JSON", description = "Data of the config.")
+        @Parameters(index = "2", arity = "0..1", paramLabel = "JSON", description = "Config data.")
         String data = "";
 
         @Option(
                 names = {"-f", "--json-file"},
                 paramLabel = "FILE",
-                description = "Read the data from this file.")
+                description = "Read the config data from this file.")
         Path file = Path.of("");
 
         @Override
         public void run() {
             if (data.isEmpty() == file.toString().isEmpty()) {
-                throw new CommandFailure("give the config's data either as JSON after the type, or with -f FILE");
+                throw new CommandFailure("pass the config data either as JSON after the type, or with -f FILE");
             }
             ObjectNode body = JSON.createObjectNode().put("name", named.name);
-            body.set("data", data.isEmpty() ? objectIn(file) : object("the config's data", data));
+            body.set("data", data.isEmpty() ? objectIn(file) : object("the config data", data));
             body.put("configTypeId", client().resolve("config-types", type));
             create("configs", body);
         }
     }
 
-    @Command(name = "config-type", description = "Create a config type: the form of configs, as JSON schema.")
+    @Command(name = "config-type", description = "Create a config type: a JSON schema for configs.")
     static final class ConfigType extends Creation.Tagged {
         @Mixin
         Named named = new Named();
@@ -191,7 +191,7 @@ create("services", fields.addTo(body, client()));
         }
     }
 
-    @Command(name = "terminator", description = "Create a terminator: let a router connect a service to a server.")
+    @Command(name = "terminator", description = "Create a terminator, which connects a service to a server through a router.")
     static final class Terminator extends Creation.Tagged {
         @Parameters(index = "0", paramLabel = "SERVICE", description = "Name or id of the service.")
         String service = "";
@@ -199,7 +199,7 @@ create("services", fields.addTo(body, client()));
         @Parameters(index = "1", paramLabel = "ROUTER", description = "Name or id of the router.")
         String router = "";
 
-        @Parameters(index = "2", paramLabel = "ADDRESS", description = "Address of the server, e.g. tcp:localhost:80.")
+        @Parameters(index = "2", paramLabel = "ADDRESS", description = "Server address, e.g. tcp:localhost:80.")
         String address = "";
 
         @Mixin
@@ -207,7 +207,7 @@ TerminatorFields fields = new TerminatorFields();
 
         @Option(
                 names = "--identity",
-                description = "Name of this terminator, for clients that dial one of several by name.")
+                description = "Instance id of the terminator, so that clients can dial it by name.")
         String identity = "";
 
         

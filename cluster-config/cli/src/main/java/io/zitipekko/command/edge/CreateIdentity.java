@@ -32,13 +32,13 @@ final class CreateIdentity extends Creation.Tagged {
 
     @Option(
             names = {"-A", "--admin"},
-            description = "Make it an administrator of the network.")
+            description = "Make the identity an administrator.")
     boolean admin;
 
     @Option(
             names = "--updb",
             paramLabel = "USER",
-            description = "Enroll with this user name and a password instead of a certificate.")
+            description = "Enroll with this username and a password instead of a certificate.")
     String user = "";
 
     
@@ -80,7 +80,7 @@ String id = create("identities", fields.addTo(body, client));
             return named.name;
         }
         if (!KINDS.contains(named.name)) {
-            throw new CommandFailure("too many arguments: '" + second + "' (write a name with spaces in quotes)");
+            throw new CommandFailure("too many arguments: '" + second + "' (quote names that contain spaces)");
         }
         return second;
     }

@@ -16,7 +16,8 @@ abstract class CreatePolicy extends Creation.Tagged {
     @Option(
             names = {"-s", "--semantic"},
             converter = Choice.Semantic.class,
-            description = "AnyOf: an entity needs one of the listed attributes. AllOf: it needs all (default: AnyOf).")
+            description = "AnyOf (the default) matches entities with any of the role attributes, AllOf those with all"
++ " of them.")
     String semantic = "AnyOf";
 
     void createPolicy(String collection, ObjectNode body, PolicyRoles... roles) {
@@ -27,13 +28,13 @@ each.addToNew(body, client);
 create(collection, body.put("name", named.name).put("semantic", semantic));
 }
 
-    @Command(name = "service-policy", aliases = "sp", description = "Allow identities to dial or to host services.")
+    @Command(name = "service-policy", aliases = "sp", description = "Create a service policy, which lets identities dial or bind services.")
     static final class OfServices extends CreatePolicy {
         @Parameters(
                 index = "1",
                 paramLabel = "Dial|Bind",
                 converter = Choice.PolicyType.class,
-                description = "Dial: use services as client. Bind: host services.")
+                description = "Dial: connect to services. Bind: host services.")
         String type = "";
 
         @Mixin
@@ -51,7 +52,7 @@ PolicyRoles.PostureChecks checks = new PolicyRoles.PostureChecks();
         }
     }
 
-    @Command(name = "edge-router-policy", aliases = "erp", description = "Allow identities to connect to edge routers.")
+    @Command(name = "edge-router-policy", aliases = "erp", description = "Create an edge router policy, which lets identities connect to edge routers.")
     static final class OfEdgeRouters extends CreatePolicy {
         @Mixin
 PolicyRoles.Identities identities = new PolicyRoles.Identities();
@@ -68,7 +69,7 @@ PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
     @Command(
             name = "service-edge-router-policy",
             aliases = "serp",
-            description = "Allow edge routers to carry services.")
+            description = "Create a service edge router policy, which makes services available on edge routers.")
     static final class OfServicesAtEdgeRouters extends CreatePolicy {
         @Mixin
 PolicyRoles.Services services = new PolicyRoles.Services();

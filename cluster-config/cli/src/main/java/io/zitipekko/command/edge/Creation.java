@@ -51,7 +51,7 @@ JsonOutput json = new JsonOutput();
                 names = "--tags",
                 split = ",",
                 paramLabel = "KEY=VALUE",
-                description = "Tags: free notes about the entity.")
+                description = "Tags: custom key-value metadata.")
         Map<String, String> tags = new LinkedHashMap<>();
 
         @Option(names = "--tags-json", paramLabel = "JSON", description = "Tags as a JSON object.")
@@ -65,7 +65,7 @@ JsonOutput json = new JsonOutput();
                     .filter(key -> key.startsWith("-"))
                     .findFirst()
                     .ifPresent(option -> {
-                        throw new CommandFailure("'" + option + "' is an option, not a tag: write KEY=VALUE before it");
+                        throw new CommandFailure("'" + option + "' is an option, not a tag: put KEY=VALUE before it");
                     });
             ObjectNode all = json.isEmpty() ? JSON.createObjectNode() : object("--tags-json", json);
             tags.forEach(all::put);
@@ -83,13 +83,13 @@ JsonOutput json = new JsonOutput();
 
     /** Data of administrators for applications. */
     public static final class AppData {
-        @Option(names = "--app-data", split = ",", paramLabel = "KEY=VALUE", description = "Any data for applications.")
+        @Option(names = "--app-data", split = ",", paramLabel = "KEY=VALUE", description = "Custom application data.")
         Map<String, String> appData = new LinkedHashMap<>();
 
-        @Option(names = "--app-data-json", paramLabel = "JSON", description = "The data as a JSON object.")
+        @Option(names = "--app-data-json", paramLabel = "JSON", description = "Application data as a JSON object.")
         String appDataJson = "";
 
-        @Option(names = "--app-data-json-file", paramLabel = "FILE", description = "Read the data from a JSON file.")
+        @Option(names = "--app-data-json-file", paramLabel = "FILE", description = "Read the application data from a JSON file.")
         Path appDataFile = Path.of("");
 
         /** Adds the data if the user gave any. */
@@ -134,9 +134,9 @@ lines = jwt.messages();
                 return object;
             }
         } catch (JsonProcessingException e) {
-            throw new CommandFailure(source + " is not JSON: " + e.getOriginalMessage(), e);
+            throw new CommandFailure(source + " is not valid JSON: " + e.getOriginalMessage(), e);
         }
-        throw new CommandFailure(source + " is no JSON object (expected: e.g. {\"port\": 80})");
+        throw new CommandFailure(source + " is not a JSON object (expected: e.g. {\"port\": 80})");
     }
 
     public static ObjectNode objectIn(Path file) {

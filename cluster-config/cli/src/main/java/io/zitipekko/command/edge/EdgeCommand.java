@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 /** {@code edge …}: administers a network through the management API. */
 @Command(
         name = "edge",
-        description = "Administer the network: log in, create, update, list, delete.",
+        description = "Manage identities, services, policies and other entities.",
         subcommands = {
             LoginCommand.class,
             LogoutCommand.class,
@@ -54,8 +54,8 @@ public final class EdgeCommand {
             },
             footer = {
                 "",
-                "The second form lists what belongs to one entity, e.g. 'identity services alice' or 'service"
-                        + " terminators web'."
+                "The second form lists the entities related to one entity, e.g. 'identity services alice'"
++ " or 'service terminators web'."
             })
     static final class ListEntities implements Runnable {
         @Parameters(index = "0", paramLabel = "TYPE", description = "One of " + Collections.LISTED + ".")
@@ -65,7 +65,7 @@ public final class EdgeCommand {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "FILTER",
-                description = "Filter, e.g. 'name contains \"web\" limit 20' (default: the first 10; at most 500).")
+                description = "Filter, e.g. 'name contains \"web\" limit 20' (default limit: 10; maximum: 500).")
         String filter = "";
 
         @Parameters(index = "2", arity = "0..1", hidden = true)
@@ -81,7 +81,7 @@ JsonOutput json = new JsonOutput();
         static void requireList(String filter, String owner, String ownFilter) {
             if (!owner.isEmpty() && filter.matches("limit|skip|sort|.*[^a-z-].*")
                     || !ownFilter.isEmpty() && owner.matches("(?i)[=<>!].*|i?contains|in|between|not")) {
-                throw new CommandFailure("write the filter in quotes: '"
+                throw new CommandFailure("quote the filter: '"
                         + String.join(" ", filter, owner, ownFilter).strip() + "'");
             }
         }
@@ -186,12 +186,12 @@ table.print(System.out);
         
     }
 
-    @Command(name = "delete", description = "Delete entities by name or id. Goes on after a name that does not exist.")
+    @Command(name = "delete", description = "Delete entities by name or id. Names that do not exist are skipped.")
     static final class Delete implements Runnable {
         @Parameters(
                 index = "0",
                 paramLabel = "TYPE",
-                description = "Kind of entity, e.g. identity, service, service-policy.")
+                description = "Entity type, e.g. identity, service, service-policy.")
         String type = "";
 
         @Parameters(
@@ -199,10 +199,11 @@ table.print(System.out);
                 arity = "1..*",
                 paramLabel = "NAME",
                 description =
-                        "Names or ids. Or 'where' and a filter: deletes the first 10 matches, or as many as its 'limit' says.")
+                        "Names or ids; or 'where' and a filter, which deletes the first 10 matches unless it sets a"
++ " 'limit'.")
         List<String> names = List.of();
 
-        @Option(names = "--ignore-missing", description = "Also go on after an id that does not exist.")
+        @Option(names = "--ignore-missing", description = "Also skip ids that do not exist.")
         boolean ignoreMissing;
 
         @Override
@@ -242,8 +243,8 @@ table.print(System.out);
         /** Refuses a filter whose condition was an empty variable of a script. It would select every entity. */
         private static void requireCondition(String filter) {
             if (filter.matches("(?i)\\s*|\\s+(limit|skip|sort)\\s.*")) {
-                throw new CommandFailure("the filter after 'where' has no condition, so it selects each entity: '"
-                        + filter + "'. Write 'true' for the condition if you want that");
+                throw new CommandFailure("the filter after 'where' has no condition, so it matches every entity: '"
+                        + filter + "'. Use 'true' as the condition if you mean that");
             }
         }
 

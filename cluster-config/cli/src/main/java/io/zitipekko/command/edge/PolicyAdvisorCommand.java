@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** {@code edge policy-advisor}: explains why an identity can use a service or cannot. Its result lines are those of OpenZiti's command. */
 @Command(
         name = "policy-advisor",
-        description = "Explain which identities can use which services, and what the others lack.",
+        description = "Check which identities can use which services, and report what is missing.",
         subcommands = {PolicyAdvisorCommand.OfIdentities.class, PolicyAdvisorCommand.OfServices.class})
 final class PolicyAdvisorCommand {
     private static final String IDENTITIES = "identities";
@@ -32,7 +32,7 @@ JsonOutput json = new JsonOutput();
 
         @Option(
                 names = {"-q", "--quiet"},
-                description = "Do not explain the result lines.")
+                description = "Do not print the legend.")
         boolean quiet;
 
         /**
@@ -59,7 +59,7 @@ JsonOutput json = new JsonOutput();
                         all(login, collection + "/" + one.path("id").asText() + "/" + partners);
                 others.forEach(other -> print(login, collection, one, other));
                 if (others.isEmpty() && !json.isRequested()) {
-                    System.out.println("ERROR: " + one.path("name").asText() + "\n  - no service policy gives it "
+                    System.out.println("ERROR: " + one.path("name").asText() + "\n  - no service policy links it to any "
                             + partners + "\n");
                 }
             }
@@ -132,21 +132,22 @@ System.out.println(result(advice, identity));
             missing.add("no service policy lets the identity dial or bind the service");
         }
         if (ofIdentity == 0) {
-            missing.add("no edge-router policy gives the identity an edge router");
+            missing.add("no edge router policy gives the identity an edge router");
         }
         if (ofService == 0) {
-            missing.add("no service-edge-router policy gives the service an edge router");
+            missing.add("no service edge router policy gives the service an edge router");
         }
         if (ofIdentity > 0 && ofService > 0 && common == 0) {
             missing.add(
-                    "no edge router serves both the identity and the service: change one of the two router policies");
+                    "the identity and the service have no edge router in common: change one of the two router"
++ " policies");
         }
         if (common > 0 && tunneler && !itself) {
             missing.add(
-                    "the identity is a router's tunneler, which uses only its own router, and the router policies do"
-                            + " not give this one to both");
+                    "the identity is a router's tunneler and can use only that router, but the router policies"
++ " do not grant it to both the identity and the service");
         } else if (common > 0 && !reachable) {
-            missing.add(tunneler ? "the router itself is offline" : "none of the edge routers for both is online");
+            missing.add(tunneler ? "the router itself is offline" : "all common edge routers are offline");
         }
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
@@ -164,20 +165,20 @@ System.out.println(result(advice, identity));
         return text.append('\n').toString();
     }
 
-    @Command(name = "identities", description = "Explain which services an identity can use.")
+    @Command(name = "identities", description = "Check which services an identity can use.")
     static final class OfIdentities extends Advice {
         @Parameters(
                 index = "0",
                 arity = "0..1",
                 paramLabel = "IDENTITY",
-                description = "Name or id (default: each identity).")
+                description = "Name or id (default: all identities).")
         String identity = "";
 
         @Parameters(
                 index = "1",
                 arity = "0..1",
                 paramLabel = "SERVICE",
-                description = "Name or id (default: each service that a policy gives to the identity).")
+                description = "Name or id (default: all services that policies grant to the identity).")
         String service = "";
 
         @Override
@@ -186,20 +187,20 @@ System.out.println(result(advice, identity));
         }
     }
 
-    @Command(name = "services", description = "Explain which identities can use a service.")
+    @Command(name = "services", description = "Check which identities can use a service.")
     static final class OfServices extends Advice {
         @Parameters(
                 index = "0",
                 arity = "0..1",
                 paramLabel = "SERVICE",
-                description = "Name or id (default: each service).")
+                description = "Name or id (default: all services).")
         String service = "";
 
         @Parameters(
                 index = "1",
                 arity = "0..1",
                 paramLabel = "IDENTITY",
-                description = "Name or id (default: each identity to which a policy gives the service).")
+                description = "Name or id (default: all identities that policies grant the service to).")
         String identity = "";
 
         @Override

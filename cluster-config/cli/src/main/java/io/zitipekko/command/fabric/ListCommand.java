@@ -36,7 +36,7 @@ JsonOutput json = new JsonOutput();
     @Override
     public void run() {
         if (!List.of("links", "circuits", "routers", "services", "terminators").contains(type)) {
-            throw new CommandFailure("'" + type + "' (expected: " + TYPES + "; 'edge list' has the other kinds)");
+            throw new CommandFailure("'" + type + "' (expected: " + TYPES + "; use 'edge list' for other types)");
         }
         JsonNode answer = SavedLogin.load().client().listFabric(type, filter);
         if (json.isRequested()) {

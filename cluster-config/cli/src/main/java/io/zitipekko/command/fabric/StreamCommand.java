@@ -17,79 +17,79 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code fabric stream events}. */
-@Command(name = "stream", description = "Watch the network.", subcommands = StreamCommand.Events.class)
+@Command(name = "stream", description = "Stream events from the controller.", subcommands = StreamCommand.Events.class)
 public final class StreamCommand {
     private StreamCommand() {}
 
     @Command(
             name = "events",
             description =
-                    "Print the network's events as they happen, one JSON object a line. Without options: all kinds.")
+                    "Print events as they happen, one JSON object per line. Without options, prints all event types.")
     static final class Events implements Runnable {
-        @Option(names = "--all", description = "All kinds of events (the default).")
+        @Option(names = "--all", description = "All event types (the default).")
         boolean all;
 
         @Option(names = "--access-refused", description = "Refused enrollments, sessions, connections and requests.")
         boolean accessRefused;
 
-        @Option(names = "--alerts", description = "Alerts of routers.")
+        @Option(names = "--alerts", description = "Router alerts.")
         boolean alerts;
 
-        @Option(names = "--api-sessions", description = "API sessions.")
+        @Option(names = "--api-sessions", description = "API session events.")
         boolean apiSessions;
 
-        @Option(names = "--authentications", description = "Log-ins, successful or not.")
+        @Option(names = "--authentications", description = "Successful and failed authentications.")
         boolean authentications;
 
-        @Option(names = "--circuits", description = "Circuits.")
+        @Option(names = "--circuits", description = "Circuit events.")
         boolean circuits;
 
-        @Option(names = "--cluster", description = "Changes among the controllers.")
+        @Option(names = "--cluster", description = "Cluster membership and leadership changes.")
         boolean cluster;
 
-        @Option(names = "--connect", description = "Connections of SDKs to routers.")
+        @Option(names = "--connect", description = "SDK connections to routers.")
         boolean connect;
 
-        @Option(names = "--entity-change", description = "Changes of the configured model.")
+        @Option(names = "--entity-change", description = "Entity changes.")
         boolean entityChange;
 
-        @Option(names = "--entity-counts", description = "Numbers of entities, at intervals.")
+        @Option(names = "--entity-counts", description = "Periodic entity counts.")
         boolean entityCounts;
 
-        @Option(names = "--links", description = "Links between routers.")
+        @Option(names = "--links", description = "Link events.")
         boolean links;
 
-        @Option(names = "--metrics", description = "Measurements of routers.")
+        @Option(names = "--metrics", description = "Router metrics.")
         boolean metrics;
 
-        @Option(names = "--routers", description = "Routers that connect or disconnect.")
+        @Option(names = "--routers", description = "Router connects and disconnects.")
         boolean routers;
 
-        @Option(names = "--sdk", description = "Identities that come online or go offline.")
+        @Option(names = "--sdk", description = "Identities going online or offline.")
         boolean sdk;
 
-        @Option(names = "--services", description = "Dials of services, summed up.")
+        @Option(names = "--services", description = "Dial counts per service.")
         boolean services;
 
-        @Option(names = "--sessions", description = "Service sessions.")
+        @Option(names = "--sessions", description = "Service session events.")
         boolean sessions;
 
-        @Option(names = "--terminators", description = "Terminators.")
+        @Option(names = "--terminators", description = "Terminator events.")
         boolean terminators;
 
-        @Option(names = "--usage", description = "Traffic of circuits.")
+        @Option(names = "--usage", description = "Traffic per circuit.")
         boolean usage;
 
-        @Option(names = "--entity-counts-interval", paramLabel = "DURATION", description = "E.g. 30s (default: 5m).")
+        @Option(names = "--entity-counts-interval", paramLabel = "DURATION", description = "Interval of entity counts, e.g. 30s (default: 5m).")
         String countsInterval = "";
 
-        @Option(names = "--metrics-source-filter", paramLabel = "REGEX", description = "Only from these nodes.")
+        @Option(names = "--metrics-source-filter", paramLabel = "REGEX", description = "Only metrics from nodes whose id matches.")
         String metricsSource = "";
 
-        @Option(names = "--metrics-filter", paramLabel = "REGEX", description = "Only these measurements.")
+        @Option(names = "--metrics-filter", paramLabel = "REGEX", description = "Only metrics whose name matches.")
         String metricsFilter = "";
 
-        @Option(names = "--usage-version", paramLabel = "2|3", description = "Form of usage events (default: 3).")
+        @Option(names = "--usage-version", paramLabel = "2|3", description = "Version of the usage event format (default: 3).")
         int usageVersion = 3;
 
         private record Kind(String type, boolean wanted) {}
@@ -121,7 +121,7 @@ public final class StreamCommand {
                     ManagementContentType.STREAM_EVENTS_REQUEST,
                     request().toString().getBytes(StandardCharsets.UTF_8));
             if (!Results.isSuccess(answer)) {
-                throw new ManagementException("the controller refuses the events: " + answer.bodyText());
+                throw new ManagementException("the controller refused the event subscription: " + answer.bodyText());
             }
             while (!System.out.checkError()) {
                 Message message = channel.next();

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code fabric validate …}. The names are OpenZiti's. Exits with 1 if controller and routers disagree. */
 @Command(
         name = "validate",
-        description = "Compare the controller's state with that of its routers.",
+        description = "Check that the controller and its routers agree. Exits with 1 if they do not.",
         subcommands = {
             ValidateCommand.Circuits.class,
             ValidateCommand.Links.class,
@@ -47,7 +47,7 @@ public final class ValidateCommand {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "FILTER",
-                description = "Selects routers, e.g. 'name=\"r1\"' (default: all).")
+                description = "Router filter, e.g. 'name=\"r1\"' (default: all routers).")
         String filter = "";
 
         @Option(
@@ -58,7 +58,7 @@ public final class ValidateCommand {
                     "--include-valid-terminators",
                     "--include-successes"
                 },
-                description = "Also print what agrees.")
+                description = "Also print valid entries.")
         boolean includeValid;
 
         private final int contentType;
@@ -92,9 +92,9 @@ public final class ValidateCommand {
                     .filter(finding -> includeValid || !finding.valid())
                     .toList();
             if (!result.error().isEmpty()) {
-                System.out.println(result.name() + ": cannot be compared: " + result.error());
+                System.out.println(result.name() + ": validation failed: " + result.error());
             } else if (includeValid || !shown.isEmpty()) {
-                System.out.println(result.name() + ":" + (shown.isEmpty() ? " agrees" : ""));
+                System.out.println(result.name() + ":" + (shown.isEmpty() ? " valid" : ""));
             }
             shown.forEach(finding -> System.out.println("  " + (finding.valid() ? "" : "ERROR ") + finding.text()));
             return (result.error().isEmpty() ? 0 : 1)
@@ -105,10 +105,10 @@ public final class ValidateCommand {
     }
 
     private static String error(boolean success, String message) {
-        return success ? "" : message.isEmpty() ? "no reason was given" : message;
+        return success ? "" : message.isEmpty() ? "no reason given" : message;
     }
 
-    @Command(name = "circuits", description = "Compare circuits.")
+    @Command(name = "circuits", description = "Validate circuits.")
     static final class Circuits extends Comparison {
         Circuits() {
             super(ManagementContentType.VALIDATE_CIRCUITS_REQUEST);
@@ -121,7 +121,7 @@ public final class ValidateCommand {
             router.getDetailsMap().forEach((id, circuit) -> {
                 String missing = (circuit.getMissingInCtrl() ? ", unknown to the controller" : "")
                         + (circuit.getMissingInForwarder() ? ", unknown to the router" : "")
-                        + (circuit.getMissingInEdge() ? ", without its edge connection" : "")
+                        + (circuit.getMissingInEdge() ? ", edge connection missing" : "")
                         + (circuit.getMissingInSdk() ? ", unknown to the SDK" : "");
                 findings.add(new Finding("circuit " + id + missing, missing.isEmpty()));
             });
@@ -130,7 +130,7 @@ public final class ValidateCommand {
         }
     }
 
-    @Command(name = "router-links", aliases = "links", description = "Compare links.")
+    @Command(name = "router-links", aliases = "links", description = "Validate links.")
     static final class Links extends Comparison {
         Links() {
             super(ManagementContentType.VALIDATE_LINKS_REQUEST);
@@ -170,7 +170,7 @@ public final class ValidateCommand {
             RouterTerminatorsDetails router = ManagementChannel.read(RouterTerminatorsDetails.parser(), result);
             List<Finding> findings = router.getDetailsList().stream()
                     .map(terminator -> new Finding(
-                            "terminator " + terminator.getTerminatorId() + ", at the router: "
+                            "terminator " + terminator.getTerminatorId() + ", router state: "
                                     + terminator.getRouterState()
                                     + (terminator.getCtrlState() == TerminatorState.VALID
                                             ? ""
@@ -185,14 +185,14 @@ public final class ValidateCommand {
     @Command(
             name = "router-sdk-terminators",
             aliases = "sdk-terminators",
-            description = "Compare the terminators of connected SDKs.")
+            description = "Validate the terminators of connected SDKs.")
     static final class SdkTerminators extends Hosted {
         SdkTerminators() {
             super(ManagementContentType.VALIDATE_SDK_TERMINATORS_REQUEST);
         }
     }
 
-    @Command(name = "router-ert-terminators", description = "Compare the terminators of the routers' own tunnelers.")
+    @Command(name = "router-ert-terminators", description = "Validate the terminators of router tunnelers.")
     static final class TunnelTerminators extends Hosted {
         TunnelTerminators() {
             super(ManagementContentType.VALIDATE_TUNNEL_TERMINATORS_REQUEST);
@@ -206,13 +206,13 @@ public final class ValidateCommand {
                 .toList();
         return new OfRouter(
                 component.getComponentName(),
-                component.getValidateSuccess() || !findings.isEmpty() ? "" : "no reason was given",
+                component.getValidateSuccess() || !findings.isEmpty() ? "" : "no reason given",
                 findings);
     }
 
-    @Command(name = "router-data-model", description = "Compare the routers' copies of the data model.")
+    @Command(name = "router-data-model", description = "Validate each router's data model.")
     static final class DataModel extends Comparison {
-        @Option(names = "--fix", description = "Replace data models that differ.")
+        @Option(names = "--fix", description = "Resync data models that differ.")
         boolean fix;
 
         @Option(
@@ -220,7 +220,7 @@ public final class ValidateCommand {
                 arity = "0..1",
                 fallbackValue = "true",
                 defaultValue = "true",
-                description = "Also check the controller's own model (default: ${DEFAULT-VALUE}).")
+                description = "Also validate the controller's own data model (default: ${DEFAULT-VALUE}).")
         boolean controller;
 
         DataModel() {
@@ -242,7 +242,7 @@ public final class ValidateCommand {
         }
     }
 
-    @Command(name = "identity-connection-statuses", description = "Compare the identities that are connected.")
+    @Command(name = "identity-connection-statuses", description = "Validate which identities are connected.")
     static final class Connections extends Comparison {
         Connections() {
             super(ManagementContentType.VALIDATE_CONNECTIONS_REQUEST);

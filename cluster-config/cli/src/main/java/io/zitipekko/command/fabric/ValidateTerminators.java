@@ -15,33 +15,33 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code fabric validate terminators}. */
-@Command(name = "terminators", description = "Ask the routers whether their terminators are usable.")
+@Command(name = "terminators", description = "Validate terminators against the routers.")
 final class ValidateTerminators implements Callable<Integer> {
     /** Longest wait for another host that has a wrong number of terminators. */
     private static final Duration HOSTS_WITHIN = Duration.ofSeconds(2);
 
-    @Option(names = "--filter", paramLabel = "FILTER", description = "Selects terminators (default: all).")
+    @Option(names = "--filter", paramLabel = "FILTER", description = "Terminator filter (default: all terminators).")
     String filter = "";
 
-    @Option(names = "--fix-invalid", description = "Remove invalid terminators.")
+    @Option(names = "--fix-invalid", description = "Delete invalid terminators.")
     boolean fixInvalid;
 
     @Option(names = "--include-valid", description = "Also print valid terminators.")
     boolean includeValid;
 
-    @Option(names = "--identity-filter", paramLabel = "FILTER", description = "Selects hosts for --expected-per-host.")
+    @Option(names = "--identity-filter", paramLabel = "FILTER", description = "Identity filter that selects the hosts for --expected-per-host.")
     String identityFilter = "";
 
     @Option(
             names = "--expected-per-host-and-svc",
             paramLabel = "COUNT",
-            description = "Number of terminators that each host must have for a service.")
+            description = "Expected number of terminators per host and service.")
     int perServiceAndHost;
 
     @Option(
             names = "--expected-per-host",
             paramLabel = "COUNT",
-            description = "Number that each host must have in all.")
+            description = "Expected total number of terminators per host.")
     int perHost;
 
     @Override

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code fabric fleet create}. */
-@Command(name = "create", description = "Make a fleet and the token with which its routers enroll.")
+@Command(name = "create", description = "Create a fleet and print its enrollment token, or write it to a file with -o.")
 final class CreateFleet implements Runnable {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the fleet.")
     String name = "";
@@ -26,15 +26,15 @@ final class CreateFleet implements Runnable {
     @Mixin
 RoleAttributes attributes = new RoleAttributes();
 
-    @Option(names = "--limit", description = "Largest number of routers (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--limit", description = "Maximum number of routers (default: ${DEFAULT-VALUE}).")
     int limit = 50;
 
     @Formerly("--until")
 @Option(
             names = "--expires",
             paramLabel = "WHEN",
-            description = "End of the token: a date such as 2030-12-31, or a duration such as 24h"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "When the token expires: a date such as 2030-12-31, or a duration such as 24h (default:"
++ " ${DEFAULT-VALUE}).")
     String expires = "168h";
 
     @Mixin
@@ -52,6 +52,6 @@ JwtOutput jwt = new JwtOutput();
         attributes.orEmpty().forEach(body.putArray("roleAttributes")::add);
         JsonNode made = SavedLogin.load().client().fabric("POST", "fleets", body);
         FleetToken.print(made.path("enrollmentJwt").asText(""), jwt);
-        System.err.println("fleet " + name + " takes up to " + limit + " routers until " + end);
+        System.err.println("fleet " + name + " accepts up to " + limit + " routers; its token expires at " + end);
     }
 }

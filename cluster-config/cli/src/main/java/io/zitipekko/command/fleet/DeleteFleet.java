@@ -8,12 +8,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code fabric fleet delete}. */
-@Command(name = "delete", description = "Delete a fleet. Its token becomes invalid.")
+@Command(name = "delete", description = "Delete a fleet and invalidate its token.")
 final class DeleteFleet implements Runnable {
     @Parameters(paramLabel = "FLEET", description = "Name or id of the fleet.")
     String fleet = "";
 
-    @Option(names = "--with-routers", description = "Delete its routers, too (default: they stay).")
+    @Option(names = "--with-routers", description = "Also delete its routers (default: keep them).")
     boolean routers;
 
     @Override

@@ -8,14 +8,14 @@ import picocli.CommandLine.Command;
 /** {@code fabric …}: fleets of routers, events and validations, over the API with the saved log-in. */
 @Command(
         name = "fabric",
-        description = "Operate and watch the network's routers.",
+        description = "Inspect the fabric and manage router fleets.",
         subcommands = {ListCommand.class, FabricCommand.Fleet.class, StreamCommand.class, ValidateCommand.class})
 public final class FabricCommand {
     private FabricCommand() {}
 
     @Command(
             name = "fleet",
-            description = "Make fleets of routers that enroll with one common token, and operate many routers at once.",
+            description = "Manage fleets: groups of routers that share one enrollment token and are operated together.",
             subcommands = {
                 CreateFleet.class,
                 ListFleet.class,

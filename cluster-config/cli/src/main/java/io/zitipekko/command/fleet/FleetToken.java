@@ -26,13 +26,13 @@ System.out.println(jwt);
 }
 }
 
-    @Command(name = "token", description = "Show the token with which routers of a fleet enroll.")
+    @Command(name = "token", description = "Print a fleet's enrollment token, or write it to a file with -o.")
     static final class Write implements Runnable {
         @Parameters(paramLabel = "FLEET", description = "Name or id of the fleet.")
         String fleet = "";
 
         @Formerly("--new")
-@Option(names = "--rotate", description = "Replace the token. The old one, if any, is no longer valid.")
+@Option(names = "--rotate", description = "Issue a new token and invalidate the old one.")
         boolean rotate;
 
         @Mixin
@@ -50,16 +50,16 @@ JwtOutput output = new JwtOutput();
             if (found.path("enrollmentJwt").isNull() || jwt.isEmpty()) {
                 throw new CommandFailure(
                         found.path("isRevoked").asBoolean()
-                                ? "the token of fleet " + fleet + " is revoked: --rotate makes another one"
-                                : "the token of fleet " + fleet + " ended at "
+                                ? "the token of fleet " + fleet + " is revoked: issue a new one with --rotate"
+                                : "the token of fleet " + fleet + " expired at "
                                         + found.path("expiresAt").asText()
-                                        + ": set a later end with 'fabric fleet update --expires'");
+                                        + ": extend it with 'fabric fleet update --expires'");
             }
             print(jwt, output);
         }
     }
 
-    @Command(name = "revoke", description = "Make the token of a fleet invalid. Its routers stay.")
+    @Command(name = "revoke", description = "Revoke a fleet's enrollment token. Enrolled routers are not affected.")
     static final class Revoke implements Runnable {
         @Parameters(paramLabel = "FLEET", description = "Name or id of the fleet.")
         String fleet = "";
@@ -68,7 +68,7 @@ JwtOutput output = new JwtOutput();
         public void run() {
             ManagementClient client = SavedLogin.load().client();
             client.fabric("DELETE", NamedFleet.path(client, fleet) + "/token", null);
-            System.out.println("no router can enroll with the token of fleet " + fleet + " any more");
+            System.out.println("revoked the enrollment token of fleet " + fleet);
         }
     }
 }

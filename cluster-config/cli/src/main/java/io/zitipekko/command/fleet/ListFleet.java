@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code fabric fleet list}. */
-@Command(name = "list", description = "List all fleets, or the routers of one.")
+@Command(name = "list", description = "List all fleets, or the routers of one fleet.")
 final class ListFleet implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "FLEET", description = "Name or id of a fleet (default: list all fleets).")
     String fleet = "";
@@ -49,7 +49,7 @@ json.printData(answer);
                     fleet.path("limit").asText(),
                     fleet.path("isRevoked").asBoolean()
                             ? "revoked"
-                            : fleet.path("enrollmentJwt").isTextual() ? until : "ended",
+                            : fleet.path("enrollmentJwt").isTextual() ? until : "expired",
                     String.join(",", roles));
         }
         table.print(System.out);

@@ -21,21 +21,20 @@ abstract class RollingCommand implements Runnable {
 @Option(
             names = "--batch-size",
             paramLabel = "N",
-            description = "Number of routers at a time (default: ${DEFAULT-VALUE}).")
+            description = "Number of routers per batch (default: ${DEFAULT-VALUE}).")
     int batchSize = 1;
 
     @Option(
             names = "--timeout",
-            description = "Longest time until the links and hosts of these routers are back (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "How long to wait for a batch's links and terminators to come back (default: ${DEFAULT-VALUE}).")
     String timeout = "5m";
 
     @Formerly("--skip")
-@Option(names = "--skip-failed", description = "Go on without the routers that did not return.")
+@Option(names = "--skip-failed", description = "Resume an unfinished operation, skipping the routers that did not come back.")
     boolean skipFailed;
 
     @Formerly("--anew")
-@Option(names = "--start-over", description = "Begin again, and forget an unfinished operation.")
+@Option(names = "--start-over", description = "Discard an unfinished operation and start from the beginning.")
     boolean startOver;
 
     abstract Kind kind();
@@ -60,7 +59,7 @@ abstract class RollingCommand implements Runnable {
             operation.skipUnderWay();
         }
         operation.run(startOver);
-        System.out.println(kind().text + " of fleet " + fleet + " is finished");
+        System.out.println(kind().text + " of fleet " + fleet + " is complete");
     }
 
     private static void sleep(Duration time) {
@@ -74,12 +73,12 @@ abstract class RollingCommand implements Runnable {
 
     @Command(
             name = "restart",
-            description = "Restart the routers of a fleet, some at a time. Goes on only when their links and hosts are"
-                    + " back.")
+            description = "Do a rolling restart of a fleet. Each batch waits until the previous one has its links and"
++ " terminators back.")
     static final class Restart extends RollingCommand {
         @Option(
                 names = "--drain",
-                description = "Time without new circuits before a router restarts (default: ${DEFAULT-VALUE}).")
+                description = "How long to quiesce a router before it restarts (default: ${DEFAULT-VALUE}).")
         String drain = "5s";
 
         @Override
@@ -93,7 +92,7 @@ abstract class RollingCommand implements Runnable {
         }
     }
 
-    @Command(name = "renew", description = "Renew the certificates of the routers of a fleet, some at a time.")
+    @Command(name = "renew", description = "Renew the certificates of a fleet's routers, in batches.")
     static final class Renew extends RollingCommand {
         @Override
         Kind kind() {
@@ -104,7 +103,7 @@ abstract class RollingCommand implements Runnable {
     @Command(
             name = "quiesce",
             description =
-                    "Quiesce the routers of a fleet: their terminators get new circuits only if there are no others.")
+                    "Quiesce a fleet's routers: their terminators get new circuits only if no others are available.")
     static final class Quiesce extends RollingCommand {
         @Override
         Kind kind() {
@@ -112,7 +111,7 @@ abstract class RollingCommand implements Runnable {
         }
     }
 
-    @Command(name = "dequiesce", description = "Let the routers of a fleet take new circuits again.")
+    @Command(name = "dequiesce", description = "Dequiesce a fleet's routers, so that they take new circuits again.")
     static final class Dequiesce extends RollingCommand {
         @Override
         Kind kind() {

@@ -114,7 +114,7 @@ final class RollingOperation {
             act(batch);
             save();
             say.accept(String.format(
-                    "%s: %d of %d routers are done",
+                    "%s: %d of %d routers done",
                     kind.text,
                     members.stream()
                             .filter(member -> done.contains(member.id()))
@@ -123,7 +123,7 @@ final class RollingOperation {
         }
         site.clear();
         if (!leftOut.isEmpty()) {
-            say.accept("left out, because they were offline or disabled: " + String.join(", ", leftOut));
+            say.accept("skipped (offline or disabled): " + String.join(", ", leftOut));
         }
     }
 
@@ -136,12 +136,11 @@ final class RollingOperation {
     private Optional<Progress> claim() {
         for (Duration waited = Duration.ZERO; site.busy(); waited = waited.plus(LOOK_EVERY)) {
             if (waited.isZero()) {
-                say.accept("another command is at work on this fleet, or was interrupted just now: waiting for half a"
-                        + " minute");
+                say.accept("another operation is running on this fleet, or was just interrupted: waiting up to 35 s");
             }
             if (waited.compareTo(INTERRUPTED_AFTER) >= 0) {
                 throw new CommandFailure(
-                        "another command is at work on this fleet: wait until it has ended, or end it first");
+                        "another operation is running on this fleet: wait for it to finish, or stop it");
             }
             pause.sleep(LOOK_EVERY);
         }
@@ -153,12 +152,11 @@ final class RollingOperation {
     private void resume(Progress progress) {
         if (!progress.operation().equals(kind.text)) {
             site.leave(progress);
-            throw new CommandFailure("an earlier '" + progress.operation() + "' of this fleet is unfinished: finish it"
-                    + " with 'fabric fleet " + progress.operation() + "', or give it up with --start-over");
+            throw new CommandFailure("an earlier '" + progress.operation() + "' of this fleet is unfinished: resume it with 'fabric fleet " + progress.operation() + "', or discard it with --start-over");
         }
         done.addAll(progress.done());
         underWay.putAll(progress.underWay());
-        say.accept("continues an interrupted " + kind.text + ": " + done.size() + " routers were done");
+        say.accept("resuming the interrupted " + kind.text + ": " + done.size() + " routers already done");
     }
 
     /** Ends the quiescing by an interrupted restart. Routers that were quiesced before it stay so. */
@@ -244,7 +242,7 @@ final class RollingOperation {
             try {
                 site.order(member.id(), kind.order);
             } catch (ManagementException e) {
-                faults.put(member.id(), "router " + member.name() + " did not follow: " + e.getMessage());
+                faults.put(member.id(), "router " + member.name() + " failed the request: " + e.getMessage());
             }
             stay();
         }
@@ -255,8 +253,8 @@ final class RollingOperation {
         if (!faults.isEmpty()) {
             site.leave(progress());
             throw new CommandFailure(String.join("; ", faults.values())
-                    + ". The routers after these were not touched. When it is mended, the same command goes on; --skip-failed"
-                    + " goes on without it");
+                    + ". The remaining routers were not touched. Fix the router, then rerun this command to"
++ " resume, or add --skip-failed to skip it");
         }
     }
 
@@ -268,7 +266,7 @@ final class RollingOperation {
             boolean back = now == null || !faulty.contains(member.id());
             if (back && now != null && !hasOwnTerminators(now)) {
                 say.accept("router " + member.name() + " has " + now.terminators() + " of "
-                        + before(member).terminators() + " terminators: its hosts have gone to other routers");
+                        + before(member).terminators() + " terminators: its hosts have moved to other routers");
             }
             // A router that was quiesced before stays so. One that did not follow works as before.
             if (kind.quiesced
@@ -357,8 +355,8 @@ final class RollingOperation {
         if (isWhole(member) && !isHosting(member)) {
             List<String> services = hosts.missing(before(member));
             return "router " + member.name() + " has " + member.terminators() + " of "
-                    + before(member).terminators() + " terminators, after " + GoDuration.text(pace.patience())
-                    + (services.isEmpty() ? "" : ": hosts of " + named(services) + " did not return to any router");
+                    + before(member).terminators() + " terminators after " + GoDuration.text(pace.patience())
+                    + (services.isEmpty() ? "" : ": hosts of " + named(services) + " did not come back on any router");
         }
         if (isWhole(member)) {
             return "router " + member.name() + " did not restart within " + GoDuration.text(pace.patience());
@@ -366,8 +364,8 @@ final class RollingOperation {
         return "router " + member.name()
                 + (member.online()
                         ? " has " + member.links() + " of " + before(member).links() + " links"
-                        : " did not return")
-                + ", after " + GoDuration.text(pace.patience());
+                        : " did not come back")
+                + " after " + GoDuration.text(pace.patience());
     }
 
     private static String named(List<String> services) {

@@ -17,12 +17,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code fabric fleet update}. */
-@Command(name = "update", description = "Change a fleet. Only the given values change.")
+@Command(name = "update", description = "Update a fleet. Omitted options keep their values; new role attributes apply only to"
++ " routers that enroll later.")
 final class UpdateFleet implements Runnable {
     @Parameters(paramLabel = "FLEET", description = "Name or id of the fleet.")
     String fleet = "";
 
-    @Option(names = "--limit", description = "Largest number of routers.")
+    @Option(names = "--limit", description = "Maximum number of routers.")
     @Nullable
     Integer limit;
 
@@ -30,7 +31,7 @@ final class UpdateFleet implements Runnable {
 @Option(
             names = "--expires",
             paramLabel = "WHEN",
-            description = "End of the token: a date such as 2030-12-31, or a duration such as 24h.")
+            description = "When the token expires: a date such as 2030-12-31, or a duration such as 24h.")
     @Nullable
     String expires;
 
@@ -50,7 +51,7 @@ RoleAttributes attributes = new RoleAttributes();
 attributes.orEmpty().forEach(body.putArray("roleAttributes")::add);
         }
         if (body.isEmpty()) {
-            throw new CommandFailure("nothing to change: give --limit, --expires or --role-attributes");
+            throw new CommandFailure("nothing to update: pass --limit, --expires or --role-attributes");
         }
         ManagementClient client = SavedLogin.load().client();
         client.fabric("PATCH", NamedFleet.path(client, fleet), body);

@@ -14,17 +14,17 @@ import picocli.CommandLine.Option;
 /** {@code pki create root|intermediate|server|client|node} and {@code pki renew}: the certificates of a network. */
 @Command(
         name = "pki",
-        description = "Create and renew the certificate authorities and certificates of a network.",
+        description = "Create and renew CAs and certificates.",
         subcommands = {PkiCommand.Create.class, RenewCommand.class})
 public final class PkiCommand {
     @Command(
             name = "create",
-            description = "Create an authority or a certificate.",
+            description = "Create a CA or a certificate.",
             subcommands = {Root.class, Intermediate.class, Server.class, Client.class, Node.class})
     static final class Create {}
 
     static final class Where {
-        @Option(names = "--pki-root", required = true, description = "Folder for authorities and certificates.")
+        @Option(names = "--pki-root", required = true, description = "PKI folder, which holds the CAs, certificates and keys.")
         Path folder = Path.of("pki");
 
         PkiFolder open() {
@@ -36,10 +36,10 @@ public final class PkiCommand {
         @Option(
                 names = "--dns",
                 split = ",",
-                description = "DNS names in the certificate. An IP address counts as --ip.")
+                description = "DNS SANs. IP addresses here are treated as --ip.")
         List<String> dns = List.of();
 
-        @Option(names = "--ip", split = ",", description = "IP addresses in the certificate.")
+        @Option(names = "--ip", split = ",", description = "IP SANs.")
         List<String> ips = List.of();
 
         /** These names, or others if the user gave none. */
@@ -72,7 +72,7 @@ public final class PkiCommand {
     static final class Spiffe {
         @Option(
                 names = "--spiffe-id",
-                description = "SPIFFE id in the certificate, e.g. spiffe://example/controller/ctrl1.")
+                description = "SPIFFE id (URI SAN), e.g. spiffe://example/controller/ctrl1.")
         String spiffe = "";
 
         Optional<SpiffeId> id() {
@@ -80,12 +80,12 @@ public final class PkiCommand {
         }
     }
 
-    @Command(name = "root", aliases = "ca", description = "Create a self-signed root authority.")
+    @Command(name = "root", aliases = "ca", description = "Create a self-signed root CA.")
     static final class Root implements Runnable {
         @Mixin
         Where where = new Where();
 
-        @Option(names = "--name", description = "Name of the authority (default: root-ca).")
+        @Option(names = "--name", description = "Name of the CA (default: root-ca).")
         String name = "root-ca";
 
         @Option(
@@ -101,15 +101,15 @@ public final class PkiCommand {
         }
     }
 
-    @Command(name = "intermediate", description = "Create an authority whose certificate another authority signs.")
+    @Command(name = "intermediate", description = "Create an intermediate CA.")
     static final class Intermediate implements Runnable {
         @Mixin
         Where where = new Where();
 
-        @Option(names = "--ca-name", description = "Authority that signs the certificate (default: root-ca).")
+        @Option(names = "--ca-name", description = "Issuing CA (default: root-ca).")
         String issuer = "root-ca";
 
-        @Option(names = "--name", description = "Name of the new authority (default: intermediate-ca).")
+        @Option(names = "--name", description = "Name of the new CA (default: intermediate-ca).")
         String name = "intermediate-ca";
 
         @Option(
@@ -133,13 +133,13 @@ public final class PkiCommand {
         @Mixin
         Spiffe spiffe = new Spiffe();
 
-        @Option(names = "--ca-name", description = "Authority that signs the certificate (default: intermediate-ca).")
+        @Option(names = "--ca-name", description = "Issuing CA (default: intermediate-ca).")
         String issuer = "intermediate-ca";
 
         @Option(
                 names = "--name",
                 required = true,
-                description = "Common name of the certificate. It is the id of the node.")
+                description = "Common name of the certificate, which is also the node id.")
         String name = "";
 
         @Option(names = "--file", description = "File name without extension (default: the common name).")
@@ -148,16 +148,16 @@ public final class PkiCommand {
         @Option(
                 names = "--force",
                 description =
-                        "Replace the certificate with this name. The new one has the same key. It also has the same DNS"
-                                + " names and IP addresses if you give neither, and the same SPIFFE id if you give none.")
+                        "Replace an existing certificate, keeping its key. Its SANs are kept unless you pass --dns"
++ " or --ip, and its SPIFFE id unless you pass --spiffe-id.")
         boolean force;
 
         @Option(
                 names = "--private-key-size",
                 paramLabel = "BITS",
                 description =
-                        "Make a new RSA key of this size, e.g. 2048 (default: a key on the curve P-256). Old SDKs need it"
-                                + " at the controllers.")
+                        "Generate an RSA key of this size, e.g. 2048 (default: an EC P-256 key). Old SDKs need"
++ " controllers with RSA keys.")
         int rsaBits;
 
         PkiFolder folder() {
@@ -190,7 +190,7 @@ public final class PkiCommand {
         }
     }
 
-    @Command(name = "node", description = "Create the certificate of a controller, which is both server and client.")
+    @Command(name = "node", description = "Create a controller certificate, for both server and client authentication.")
     static final class Node extends Leaf {
         @Mixin
         Names names = new Names();

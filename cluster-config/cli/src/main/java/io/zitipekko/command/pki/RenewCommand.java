@@ -14,13 +14,13 @@ import picocli.CommandLine.Parameters;
 /** {@code pki renew}: replaces certificates by new ones with the same keys and names. */
 @Command(
         name = "renew",
-        description = "Renew certificates. They keep their keys, and the names that you do not change. Also for"
-                + " certificates that OpenZiti's 'ziti pki' made.")
+        description = "Renew certificates, keeping their keys and any SANs that you do not change. Also works on"
++ " certificates from OpenZiti's 'ziti pki'.")
 final class RenewCommand implements Runnable {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Files of the certificates, as the node's file names them: AUTHORITY/certs/NAME.chain.pem.")
+            description = "Certificate files, as named in the config file: CA/certs/NAME.chain.pem.")
     List<Path> files = List.of();
 
     @Mixin
@@ -30,7 +30,7 @@ final class RenewCommand implements Runnable {
             names = "--add-dns",
             split = ",",
             paramLabel = "<dns>",
-            description = "Further DNS names or IP addresses. The certificate keeps those that it has.")
+            description = "DNS names or IP addresses to add to the existing SANs.")
     List<String> further = List.of();
 
     @Mixin
@@ -46,18 +46,17 @@ final class RenewCommand implements Runnable {
                     : names.orElse(CertificateNames.hosts(found.get(i).certificate()))
                             .and(further);
             var made = found.get(i).renew(wanted.hosts(), wanted.addresses(), spiffe.id());
-            System.out.println(files.get(i) + ": until " + made.getNotAfter().toInstant());
+            System.out.println(files.get(i) + ": expires at " + made.getNotAfter().toInstant());
         }
     }
 
     private static IssuedCertificate issued(Path file) {
         if (!Files.isReadable(file)) {
-            throw new PkiException(file + " does not exist or cannot be read: name the file of the certificate, as the"
-                    + " node's file does, and run this command as the node's user");
+            throw new PkiException(file + " does not exist or cannot be read: pass the certificate path from the config file, and run"
++ " this command as the node's user");
         }
         return IssuedCertificate.at(file)
-                .orElseThrow(() -> new PkiException(file + " is not beside the key of its authority (expected:"
-                        + " PKI/AUTHORITY/certs/NAME.chain.pem and PKI/AUTHORITY/keys/AUTHORITY.key): renew it where"
-                        + " that key is"));
+                .orElseThrow(() -> new PkiException(file + ": the issuing CA's key was not found (expected: PKI/CA/certs/NAME.chain.pem and"
++ " PKI/CA/keys/CA.key): renew the certificate where that key is"));
     }
 }

@@ -40,11 +40,11 @@ final class AcceptedOptions {
         }
         if (!agentAddress.isEmpty()) {
             warn.accept(
-                    "--cli-agent-addr has no effect: 'ziti agent' reaches this process by its process id, and only for"
-                            + " the same user and root");
+                    "--cli-agent-addr has no effect: 'ziti agent' finds this process by its pid, and only for"
++ " the same user or root");
         }
         if (!agentAlias.isEmpty()) {
-            warn.accept("--cli-agent-alias has no effect: choose this process with 'ziti agent --pid'");
+            warn.accept("--cli-agent-alias has no effect: select this process with 'ziti agent --pid'");
         }
     }
 }

@@ -47,13 +47,13 @@ import picocli.CommandLine.Parameters;
 public final class ControllerCommand {
     private ControllerCommand() {}
 
-    @Command(name = "run", description = "Run a controller in the foreground until it is stopped.")
+    @Command(name = "run", description = "Run a controller in the foreground.")
     static final class Run implements Callable<Integer> {
         private static final Logger LOG = LoggerFactory.getLogger(Run.class);
 
         @Parameters(
                 paramLabel = "CONFIG.yml",
-                description = "Configuration file of the controller, in OpenZiti's format.")
+                description = "Controller config file.")
         Path file = Path.of("");
 
         @Mixin
@@ -85,7 +85,7 @@ public final class ControllerCommand {
                     if (!newStart.isDone()) {
                         return code;
                     }
-                    LOG.warn("this controller starts anew: {}", newStart.join());
+                    LOG.warn("restarting this controller: {}", newStart.join());
                     if (!Foreground.hasStopped(node.stop()) || ServiceManager.startsAgain()) {
                         return ServiceManager.START_AGAIN;
                     }
@@ -109,14 +109,14 @@ public final class ControllerCommand {
             if (!node.hasAdministrator()) {
                 node.awaitAdministrator();
                 LOG.warn(
-                        "this controller has no administrator yet, so nobody can log in: run '{} controller edge init {} -u"
-                                + " USER'; the controller may keep running",
+                        "this controller has no administrator yet, so nobody can log in: run '{} controller edge"
++ " init {} -u USER'; no restart is needed",
                         ProgramName.typed(),
                         file);
                 config.openZitiStore()
                         .ifPresent(store -> LOG.warn(
-                                "{} contains the model of an OpenZiti controller: to use it, stop this controller and"
-                                        + " run '{} controller import {}'",
+                                "{} is an OpenZiti controller database: to import it, stop this controller and run '{}"
++ " controller import {}'",
                                 store,
                                 ProgramName.typed(),
                                 file));
@@ -125,12 +125,12 @@ public final class ControllerCommand {
         }
     }
 
-    @Command(name = "backup", description = "Copy a controller's data folder. The controller may be running.")
+    @Command(name = "backup", description = "Back up a controller's data folder. Safe while the controller is running.")
     static final class Backup implements Runnable {
-        @Parameters(index = "0", paramLabel = "CONFIG.yml", description = "Configuration file of the controller.")
+        @Parameters(index = "0", paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");
 
-        @Parameters(index = "1", paramLabel = "FOLDER", description = "New folder for the copy.")
+        @Parameters(index = "1", paramLabel = "FOLDER", description = "New folder for the backup.")
         Path folder = Path.of("");
 
         @Override
@@ -138,22 +138,22 @@ public final class ControllerCommand {
             Path data = ControllerConfigReader.read(file).dataDir();
             StoreCopy.copy(data, folder);
             System.out.println(
-                    "copied to " + folder
+                    "backup written to " + folder
                             + "; to restore it, stop the controller and put this folder in place of " + data
-                            + ". If there are other controllers, do not restore one of them: add it again with an empty folder");
+                            + ". In an HA cluster, never restore a single member: add it again with an empty data folder");
         }
     }
 
     @Command(
             name = "compare",
             description =
-                    "List the entities that were deleted, changed or created since a backup. Restoring it would undo these"
-                            + " changes.")
+                    "List the entities deleted, changed or created since a backup. A restore would undo these"
++ " changes.")
     static final class Compare implements Runnable {
         @Parameters(
                 index = "0",
                 paramLabel = "BACKUP",
-                description = "The backup, or OpenZiti's store from which this network was imported.")
+                description = "The backup, or the OpenZiti database that this network was imported from.")
         Path backup = Path.of("");
 
         @Parameters(
@@ -181,13 +181,13 @@ public final class ControllerCommand {
     @Command(
             name = "import",
             description =
-                    "Import the model of an OpenZiti controller: identities, routers, services and policies, with their"
-                            + " ids, certificates and passwords. Stop both controllers first.")
+                    "Import an OpenZiti controller's database: identities, routers, services and policies, with"
++ " their ids, certificates and passwords. Stop both controllers first.")
     static final class Import implements Callable<Integer> {
         @Parameters(
                 index = "0",
                 paramLabel = "CONFIG.yml",
-                description = "Configuration file of the controller, in OpenZiti's format.")
+                description = "Controller config file.")
         Path file = Path.of("");
 
         @Parameters(
@@ -195,7 +195,7 @@ public final class ControllerCommand {
                 arity = "0..1",
                 paramLabel = "STORE",
                 description =
-                        "OpenZiti's store, the file ctrl-ha.db or ctrl.db (default: the one that CONFIG.yml names).")
+                        "OpenZiti database, ctrl-ha.db or ctrl.db (default: the one named in CONFIG.yml).")
         Path store = Path.of("");
 
         @Override
@@ -204,8 +204,8 @@ public final class ControllerCommand {
             Path from = store.toString().isEmpty()
                     ? config.openZitiStore()
                             .orElseThrow(() ->
-                                    new CommandFailure("there is no store of an OpenZiti controller at the path that "
-                                            + file + " names: add the path of the store as second argument"))
+                                    new CommandFailure("no OpenZiti database found at the path in "
+                                            + file + ": pass its path as the second argument"))
                     : store;
             ModelImport.Result result = Foreground.await(ControllerImport.run(config, from, Clock.systemUTC()));
             result.counts().forEach((kind, count) -> System.out.printf(Locale.ROOT, "%7d  %s%n", count, kind));
@@ -219,22 +219,22 @@ public final class ControllerCommand {
     @Command(
             name = "reset-password",
             description =
-                    "Set a new password for an administrator or another user. Stop this controller first. If the network"
-                            + " has several, the others must run.")
+                    "Reset the password of an administrator or any other user. Stop this controller first; in"
++ " an HA cluster, keep the others running.")
     static final class ResetPassword implements Callable<Integer> {
         @Parameters(
                 paramLabel = "CONFIG.yml",
-                description = "Configuration file of the controller, in OpenZiti's format.")
+                description = "Controller config file.")
         Path file = Path.of("");
 
         @Option(
                 names = {"-u", "--username"},
-                description = "User name (default: ask for it).")
+                description = "Username (default: prompt).")
         String user = "";
 
         @Option(
                 names = {"-p", "--password"},
-                description = "New password, 5 to 100 characters (default: ask for it).")
+                description = "New password, 5 to 100 characters (default: prompt).")
         @Nullable
         String password;
 
@@ -242,8 +242,7 @@ public final class ControllerCommand {
 @Option(
                 names = "--remove-mfa",
                 description =
-                        "Also remove the user's authenticator app. Log-ins then need no one-time password until the"
-                                + " user enrolls an app again.")
+                        "Also remove the user's MFA enrollment. Logins need no TOTP code until the user enrolls again.")
         boolean removeMfa;
 
         @Override
@@ -252,13 +251,13 @@ public final class ControllerCommand {
             String name = user.isEmpty() ? Init.userName() : user;
             if (config.cluster().host().isPresent()) {
                 System.err.println(
-                        "this controller is one of several: the change needs a majority of them, so the others"
-                                + " must run");
+                        "this controller is in an HA cluster: the change needs quorum, so the other members must be"
++ " running");
             }
             System.out.println(Foreground.await(PasswordReset.reset(
                     config,
                     name,
-                    Passwords.given("-p", password, "new password of " + name),
+                    Passwords.given("-p", password, "new password for " + name),
                     removeMfa,
                     Clock.systemUTC())));
             return 0;
@@ -267,21 +266,22 @@ public final class ControllerCommand {
 
     @Command(
             name = "init",
-            description = "Create the controller's data and its first administrator. The controller may be running.")
+            description = "Initialize a controller and create the first administrator. Works while the controller is"
++ " running.")
     static final class Init implements Callable<Integer> {
         @Parameters(
                 paramLabel = "CONFIG.yml",
-                description = "Configuration file of the controller, in OpenZiti's format.")
+                description = "Controller config file.")
         Path file = Path.of("");
 
         @Option(
                 names = {"-u", "--username"},
-                description = "User name, 4 to 100 characters (default: ask for it).")
+                description = "Username, 4 to 100 characters (default: prompt).")
         String user = "";
 
         @Option(
                 names = {"-p", "--password"},
-                description = "Password, 5 to 100 characters (default: ask for it).")
+                description = "Password, 5 to 100 characters (default: prompt).")
         @Nullable
         String password;
 
@@ -295,18 +295,18 @@ public final class ControllerCommand {
             if (user.isEmpty()) {
                 user = userName();
             }
-            String chosen = Passwords.given("-p", password, "password of " + user);
+            String chosen = Passwords.given("-p", password, "password for " + user);
             Foreground.await(
                     ControllerInit.init(ControllerConfigReader.read(file), user, chosen, name, Clock.systemUTC()));
-            System.out.println("initialized: administrator '" + user + "' can log in once the controller runs");
+            System.out.println("initialized: administrator '" + user + "' can log in once the controller is running");
             return 0;
         }
 
         private static String userName() {
             Console console = System.console();
-            String typed = console == null ? null : console.readLine("user name: ");
+            String typed = console == null ? null : console.readLine("username: ");
             if (typed == null) {
-                throw new CommandFailure("no user name was given: add -u USER");
+                throw new CommandFailure("no username given: add -u USER");
             }
             return typed.strip();
         }

@@ -46,10 +46,10 @@ public final class Foreground {
             Thread.currentThread().interrupt();
             return false;
         } catch (TimeoutException e) {
-            LOG.warn("a part of this node did not stop within {} s", LONGEST_WAIT.toSeconds());
+            LOG.warn("shutdown timed out after {} s", LONGEST_WAIT.toSeconds());
             return false;
         } catch (ExecutionException e) {
-            LOG.warn("not everything stopped cleanly: {}", Explanation.of(e));
+            LOG.warn("unclean shutdown: {}", Explanation.of(e));
             return false;
         }
     }
@@ -69,10 +69,10 @@ public final class Foreground {
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     } catch (TimeoutException e) {
-                        System.err.println("ziti-pekko: a part of this node did not stop within "
-                                + LONGEST_STOP.toSeconds() + " s, so the process ends without it");
+                        System.err.println("ziti-pekko: shutdown timed out after "
+                                + LONGEST_STOP.toSeconds() + " s; exiting anyway");
                     } catch (Exception e) {
-                        System.err.println("ziti-pekko: not everything stopped cleanly: " + Explanation.of(e));
+                        System.err.println("ziti-pekko: unclean shutdown: " + Explanation.of(e));
                     } finally {
                         over.countDown();
                     }

@@ -28,22 +28,22 @@ import picocli.CommandLine.Parameters;
 /** {@code router enroll FILE --jwt TOKEN} and {@code router run FILE}. */
 @Command(
         name = "router",
-        description = "Enroll a router, or run it.",
+        description = "Enroll or run a router.",
         subcommands = {RouterCommand.Enroll.class, RouterCommand.Run.class})
 public final class RouterCommand {
     private RouterCommand() {}
 
     @Command(
             name = "enroll",
-            description = "Enroll a router: exchange its token, or that of its fleet, for certificates.")
+            description = "Enroll a router: exchange its enrollment token, or its fleet's, for certificates.")
     static final class Enroll implements Callable<Integer> {
-        @Parameters(paramLabel = "CONFIG.yml", description = "Configuration file of the router, in OpenZiti's format.")
+        @Parameters(paramLabel = "CONFIG.yml", description = "Router config file.")
         Path file = Path.of("");
 
         @Option(
                 names = {"-j", "--jwt"},
                 required = true,
-                description = "File with the enrollment token.")
+                description = "Enrollment token file.")
         Path jwt = Path.of("");
 
         @Override
@@ -56,16 +56,16 @@ public final class RouterCommand {
         }
     }
 
-    @Command(name = "run", description = "Run a router in the foreground until it is stopped.")
+    @Command(name = "run", description = "Run a router in the foreground.")
     static final class Run implements Callable<Integer> {
         private static final Logger LOG = LoggerFactory.getLogger(Run.class);
 
-        @Parameters(paramLabel = "CONFIG.yml", description = "Configuration file of the router, in OpenZiti's format.")
+        @Parameters(paramLabel = "CONFIG.yml", description = "Router config file.")
         Path file = Path.of("");
 
         @Option(
                 names = {"-j", "--jwt"},
-                description = "File with an enrollment token, for a router that is not enrolled yet.")
+                description = "Enrollment token file. If the router is not enrolled yet, it enrolls first.")
         @Nullable
         Path jwt;
 
@@ -81,7 +81,7 @@ public final class RouterCommand {
         @Override
         public Integer call() {
             if (extend) {
-                LOG.warn("--extend has no effect: this router renews its certificates by itself before they expire");
+                LOG.warn("--extend has no effect: this router renews its certificates automatically before they expire");
             }
             if (jwt != null) {
                 RouterConfig config = RouterConfigReader.readForEnrollment(file);

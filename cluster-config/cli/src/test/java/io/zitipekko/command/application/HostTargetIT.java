@@ -33,7 +33,7 @@ class HostTargetIT {
             ZitiContext client = overlay.connect(overlay.client("client"));
 
             assertThatThrownBy(() -> dial(overlay, client, "{\"dst_protocol\":\"udp\"}"))
-                    .hasMessageContaining("this host carries TCP only");
+                    .hasMessageContaining("forwards TCP only");
             server.setSoTimeout(1);
             assertThatThrownBy(server::accept).isInstanceOf(SocketTimeoutException.class);
 

@@ -63,7 +63,7 @@ class ThirdPartyTokenTest {
     void theAnswerToAnotherLogInIsRefused() {
         assertThatThrownBy(() -> byBrowser(state -> "another").token(idp.provider("ACCESS")))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("another log-in");
+                .hasMessageContaining("a different login");
         assertThat(idp.tokenRequests).isEmpty();
     }
 
@@ -133,7 +133,7 @@ class ThirdPartyTokenTest {
     @Test
     void theBrowserSaysWhetherTheProviderRefused() {
         assertThat(ReturnPage.after(URI.create("http://localhost/auth/callback?code=1&state=2")))
-                .contains("Back to the command line");
+                .contains("Return to your terminal");
         assertThat(ReturnPage.after(URI.create("http://localhost/auth/callback?error=access_denied&state=2")))
                 .contains("refused");
     }

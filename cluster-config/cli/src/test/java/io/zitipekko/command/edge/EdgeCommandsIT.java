@@ -154,7 +154,7 @@ class EdgeCommandsIT {
 
         assertThat(printed("edge", "policy-advisor", "services", "mail", "-q"))
                 .startsWith("ERROR: dave (0) -> mail (0) Common Routers: (0/0) Dial: Y Bind: N ")
-                .contains("edge-router policy");
+                .contains("edge router policy");
         assertThat(printed("edge", "policy-advisor", "identities", "dave", "-q"))
                 .startsWith("ERROR: dave (0) -> mail (0)")
                 .doesNotContain("disabled");
@@ -192,7 +192,7 @@ class EdgeCommandsIT {
 
         assertThat(printed("edge", "policy-advisor", "identities", "near", "wiki", "-q"))
                 .startsWith("ERROR: near (2) -> wiki (1) Common Routers: (0/1) Dial: N Bind: Y ")
-                .contains("uses only its own router");
+                .contains("can use only that router");
 
         run("edge", "create", "serp", "near", "--service-roles", "@wiki", "--edge-router-roles", "@near");
         assertThat(printed("edge", "policy-advisor", "services", "wiki", "-q"))

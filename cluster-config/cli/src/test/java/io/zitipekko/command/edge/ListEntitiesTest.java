@@ -27,11 +27,11 @@ class ListEntitiesTest {
     void aFilterWithoutQuotesIsExplained() {
         assertThatThrownBy(() -> ListEntities.requireList("limit", "50", ""))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessage("write the filter in quotes: 'limit 50'");
+                .hasMessage("quote the filter: 'limit 50'");
         assertThatThrownBy(() -> ListEntities.requireList("isAdmin=true", "limit", ""))
                 .isInstanceOf(CommandFailure.class);
         assertThatThrownBy(() -> ListEntities.requireList("name", "contains", "web"))
-                .hasMessage("write the filter in quotes: 'name contains web'");
+                .hasMessage("quote the filter: 'name contains web'");
         assertThatCode(() -> ListEntities.requireList("service-configs", "alice", "true limit none"))
                 .doesNotThrowAnyException();
     }

@@ -192,7 +192,7 @@ class RollingOperationTest {
 
         assertThatThrownBy(() -> site.restart(1).run(false))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageStartingWith("router r1 is disabled. The routers after these");
+                .hasMessageStartingWith("router r1 is disabled. The remaining routers");
     }
 
     @Test
@@ -202,7 +202,7 @@ class RollingOperationTest {
 
         assertThatThrownBy(() -> site.restart(2).run(false))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("router r2 has 0 of 4 links, after 30s");
+                .hasMessageContaining("router r2 has 0 of 4 links after 30s");
         assertThat(site.restartedAt).containsOnlyKeys("r0", "r1", "r2", "r3");
         assertThat(site.quiesced).as("a router that is back serves again").containsOnly("r2");
         assertThat(site.holds).as("the next command has to wait").isFalse();
@@ -241,8 +241,8 @@ class RollingOperationTest {
 
         assertThatThrownBy(() -> site.restart(2).run(false))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageStartingWith("router r1 has 0 of 2 terminators, after 30s: hosts of 'shop of r1' did not"
-                        + " return to any router. The routers after these");
+                .hasMessageStartingWith("router r1 has 0 of 2 terminators after 30s: hosts of 'shop of r1' did not"
+                        + " come back on any router. The remaining routers");
 
         assertThat(site.restartedAt).containsOnlyKeys("r0", "r1");
         assertThat(site.quiesced).as("the router serves the hosts that return").isEmpty();
@@ -255,7 +255,7 @@ class RollingOperationTest {
         assertThatThrownBy(() -> site.restart(1).run(false)).isInstanceOf(CommandFailure.class);
 
         assertThatThrownBy(() -> site.restart(1).run(false))
-                .hasMessageStartingWith("router r0 has 0 of 2 terminators, after 30s: hosts of 'shop of r0' did not");
+                .hasMessageStartingWith("router r0 has 0 of 2 terminators after 30s: hosts of 'shop of r0' did not");
         assertThat(site.restartedAt).containsOnlyKeys("r0");
 
         site.withoutHosts.clear();
@@ -271,7 +271,7 @@ class RollingOperationTest {
 
         assertThatThrownBy(() -> site.restart(2).run(false))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("router r0 did not follow: not supported");
+                .hasMessageContaining("router r0 failed the request: not supported");
 
         assertThat(site.restartedAt).containsOnlyKeys("r1");
         assertThat(site.quiesced).isEmpty();
@@ -316,7 +316,7 @@ class RollingOperationTest {
 
         assertThatThrownBy(() -> site.restart(3).run(false))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageStartingWith("router r1 did not return, after 30s. The routers");
+                .hasMessageStartingWith("router r1 did not come back after 30s. The remaining routers");
 
         assertThat(site.quiesced).containsOnly("r1");
         assertThat(site.progress.orElseThrow().done()).containsOnly("r0", "r2");
@@ -344,7 +344,7 @@ class RollingOperationTest {
 
         assertThatThrownBy(() -> site.restart(1).run(false))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageStartingWith("router r1 has 3 of 4 links, after 30s");
+                .hasMessageStartingWith("router r1 has 3 of 4 links after 30s");
 
         assertThat(site.restartedAt).containsOnlyKeys("r0", "r1");
     }
@@ -356,7 +356,7 @@ class RollingOperationTest {
 
         assertThatThrownBy(() -> site.restart(1).run(false))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("another command is at work");
+                .hasMessageContaining("another operation is running");
         assertThatThrownBy(() -> site.restart(1).run(true)).isInstanceOf(CommandFailure.class);
         assertThat(site.orders).isEmpty();
 

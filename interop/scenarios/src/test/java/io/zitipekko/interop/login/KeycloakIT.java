@@ -128,7 +128,7 @@ final class KeycloakIT {
     private static void atKeycloak(RunningProgram login, String user) {
         try (Browser browser = Browser.start()) {
             Keycloak.logIn(browser, login.awaitMatch("^ +(https://\\S+)"), user);
-            browser.awaitText("Back to the command line");
+            browser.awaitText("Return to your terminal");
         }
     }
 

@@ -22,7 +22,7 @@ public final class AuthPolicyCommands {
                 names = "--primary-cert-allowed",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Allow log-ins by certificate.")
+                description = "Allow certificate authentication.")
         @Nullable
         Boolean certificates;
 
@@ -30,7 +30,7 @@ public final class AuthPolicyCommands {
                 names = "--primary-cert-expired-allowed",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Also allow expired certificates.")
+                description = "Accept expired certificates.")
         @Nullable
         Boolean expired;
 
@@ -38,7 +38,7 @@ public final class AuthPolicyCommands {
                 names = "--primary-ext-jwt-allowed",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Allow log-ins by tokens (JWT) of identity providers.")
+                description = "Allow authentication with external JWTs.")
         @Nullable
         Boolean tokens;
 
@@ -46,7 +46,7 @@ public final class AuthPolicyCommands {
                 names = "--primary-ext-jwt-allowed-signers",
                 split = ",",
                 paramLabel = "NAME",
-                description = "Allow only tokens of these ext-jwt-signers (names or ids; default: all).")
+                description = "Accept JWTs only from these external signers, by name or id (default: all).")
         @Nullable
         List<String> signers;
 
@@ -54,7 +54,7 @@ public final class AuthPolicyCommands {
                 names = "--primary-updb-allowed",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Allow log-ins by user name and password.")
+                description = "Allow username and password authentication.")
         @Nullable
         Boolean passwords;
 
@@ -62,18 +62,17 @@ public final class AuthPolicyCommands {
                 names = "--primary-updb-lockout-min",
                 paramLabel = "MINUTES",
                 description =
-                        "Minutes for which too many wrong passwords disable an identity; 0: until an administrator"
-                                + " enables it.")
+                        "Lockout duration in minutes; 0 locks the identity until an administrator enables it.")
         @Nullable
         Integer lockoutMinutes;
 
         @Option(
                 names = "--primary-updb-max-attempts",
-                description = "Number of wrong passwords that disables an identity; 0: no limit.")
+                description = "Failed password attempts before lockout; 0 means no limit.")
         @Nullable
         Integer attempts;
 
-        @Option(names = "--primary-updb-min-length", description = "Minimum length of passwords (default: 5).")
+        @Option(names = "--primary-updb-min-length", description = "Minimum password length (default: 5).")
         @Nullable
         Integer length;
 
@@ -81,7 +80,7 @@ public final class AuthPolicyCommands {
                 names = "--primary-updb-req-mixed-case",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Passwords must contain upper-case and lower-case letters.")
+                description = "Require upper-case and lower-case letters in passwords.")
         @Nullable
         Boolean mixedCase;
 
@@ -89,7 +88,7 @@ public final class AuthPolicyCommands {
                 names = "--primary-updb-req-numbers",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Passwords must contain a digit.")
+                description = "Require a digit in passwords.")
         @Nullable
         Boolean digits;
 
@@ -97,14 +96,14 @@ public final class AuthPolicyCommands {
                 names = "--primary-updb-req-special",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Passwords must contain a character that is neither letter nor digit.")
+                description = "Require a special character in passwords.")
         @Nullable
         Boolean special;
 
         @Option(
                 names = "--secondary-req-ext-jwt-signer",
                 paramLabel = "NAME",
-                description = "Require a token of this ext-jwt-signer in each request, too; '' for none.")
+                description = "Also require a JWT from this external signer on every request; '' for none.")
         @Nullable
         String secondSigner;
 
@@ -112,7 +111,7 @@ public final class AuthPolicyCommands {
                 names = "--secondary-req-totp",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Require a one-time password at each log-in, too.")
+                description = "Require MFA (TOTP) at every login.")
         @Nullable
         Boolean oneTimePasswords;
 
@@ -148,7 +147,7 @@ public final class AuthPolicyCommands {
 
     @Command(
             name = "auth-policy",
-            description = "Create an authentication policy. It allows only the log-ins that you name.")
+            description = "Create an auth policy. It allows only the authentication methods that you enable.")
     public static final class Create extends Creation.Tagged {
         @Mixin
         Named named = new Named();
@@ -176,7 +175,7 @@ public final class AuthPolicyCommands {
         }
     }
 
-    @Command(name = "auth-policy", description = "Change an authentication policy.")
+    @Command(name = "auth-policy", description = "Update an auth policy.")
     public static final class Update extends Change.Tagged {
         @Mixin
         Fields fields = new Fields();

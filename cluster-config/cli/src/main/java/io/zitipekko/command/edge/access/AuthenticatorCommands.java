@@ -31,25 +31,25 @@ public final class AuthenticatorCommands {
     /** {@code edge create authenticator}. */
     @Command(
             name = "authenticator",
-            description = "Add a credential to an identity.",
+            description = "Add an authenticator to an identity.",
             subcommands = CreatePassword.class)
     public static final class Create {
         private Create() {}
     }
 
-    @Command(name = "updb", description = "Give an identity a user name and a password.")
+    @Command(name = "updb", description = "Add a username and password to an identity.")
     static final class CreatePassword extends Creation.Tagged {
         @Parameters(index = "0", paramLabel = "IDENTITY", description = "Name or id of the identity.")
         String identity = "";
 
-        @Parameters(index = "1", paramLabel = "USER", description = "User name.")
+        @Parameters(index = "1", paramLabel = "USER", description = "Username.")
         String user = "";
 
         @Parameters(
                 index = "2",
                 arity = "0..1",
                 paramLabel = "PASSWORD",
-                description = "Password (default: ask for it).")
+                description = "Password (default: prompt).")
         @Nullable
         String password;
 
@@ -60,7 +60,7 @@ public final class AuthenticatorCommands {
                     .put("method", "updb")
                     .put("identityId", client.resolve("identities", identity))
                     .put("username", user)
-                    .put("password", Passwords.given("PASSWORD", password, "new password of " + user));
+                    .put("password", Passwords.given("PASSWORD", password, "new password for " + user));
             create(COLLECTION, body);
         }
     }
@@ -68,13 +68,13 @@ public final class AuthenticatorCommands {
     /** {@code edge update authenticator}. */
     @Command(
             name = "authenticator",
-            description = "Change a credential of an identity.",
+            description = "Update an identity's authenticator.",
             subcommands = {UpdatePassword.class, UpdateCertificate.class})
     public static final class Update {
         private Update() {}
     }
 
-    @Command(name = "updb", description = "Set a new password: your own, or with --identity that of another identity.")
+    @Command(name = "updb", description = "Change your own password or, with --identity, another identity's.")
     static final class UpdatePassword implements Runnable {
         @Option(names = "--identity", description = "Name or id of the other identity.")
         @Nullable
@@ -82,24 +82,24 @@ public final class AuthenticatorCommands {
 
         @Option(
                 names = {"-p", "--password"},
-                description = "New password of the other identity (default: ask for it).")
+                description = "New password for the other identity (default: prompt).")
         @Nullable
         String password;
 
         @Option(
                 names = {"-s", "--self"},
-                description = "Change your own password. This is the default.")
+                description = "Change your own password (the default).")
         boolean self;
 
         @Option(
                 names = {"-c", "--current"},
-                description = "Your current password (default: ask for it).")
+                description = "Your current password (default: prompt).")
         @Nullable
         String current;
 
         @Option(
                 names = {"-n", "--new"},
-                description = "Your new password (default: ask for it).")
+                description = "Your new password (default: prompt).")
         @Nullable
         String fresh;
 
@@ -115,8 +115,7 @@ public final class AuthenticatorCommands {
         private void changeOwn() {
             if (password != null) {
                 throw new CommandFailure(
-                        "-p is the password of another identity: add --identity NAME, or write your own"
-                                + " passwords after -c and -n");
+                        "-p sets another identity's password: add --identity NAME, or use -c and -n to change your own");
             }
             ManagementClient client = SavedLogin.load().client();
             String own = passwordOf(client.get("current-identity/authenticators"), "your identity");
@@ -130,15 +129,14 @@ public final class AuthenticatorCommands {
 
         private void changeOther(String other) {
             if (self || current != null || fresh != null) {
-                throw new CommandFailure("--identity changes the password of another identity: write it after -p, and"
-                        + " leave out -s, -c and -n, which are for your own");
+                throw new CommandFailure("--identity sets another identity's password: use -p, not -s, -c or -n, which change your own");
             }
             ManagementClient client = SavedLogin.load().client();
             String id = client.resolve("identities", other);
             String authenticator = passwordOf(client.get("identities/" + id + "/authenticators"), other);
             ObjectNode body = JsonNodeFactory.instance
                     .objectNode()
-                    .put("password", Passwords.given("-p", password, "new password of " + other));
+                    .put("password", Passwords.given("-p", password, "new password for " + other));
             client.patch(COLLECTION, authenticator, body);
             System.out.println("changed the password of " + other);
         }
@@ -149,36 +147,36 @@ public final class AuthenticatorCommands {
                     return each.path("id").asText();
                 }
             }
-            throw new CommandFailure(whose + " has no password: make one with 'edge create authenticator updb'");
+            throw new CommandFailure(whose + " has no password: add one with 'edge create authenticator updb'");
         }
     }
 
-    @Command(name = "cert", description = "Ask an identity to renew its certificate, or to enroll again.")
+    @Command(name = "cert", description = "Ask an identity to renew its certificate, or re-enroll it.")
     static final class UpdateCertificate implements Runnable {
         @Parameters(
                 index = "0",
                 paramLabel = "ID",
-                description = "Id of the authenticator, from 'edge list authenticators'.")
+                description = "Authenticator id, from 'edge list authenticators'.")
         String id = "";
 
         @Option(
                 names = {"-e", "--request-extend"},
-                description = "The identity renews the certificate after its next log-in.")
+                description = "Ask the identity to renew its certificate at its next login.")
         boolean extend;
 
         @Option(
                 names = {"-r", "--request-key-roll"},
-                description = "The identity also creates a new key for the renewed certificate.")
+                description = "Ask the identity to renew its certificate with a new key.")
         boolean rollKey;
 
         @Option(
                 names = {"-x", "--re-enroll"},
-                description = "Delete the authenticator at once, and create a new enrollment for the identity.")
+                description = "Delete the authenticator now, and create a new enrollment for the identity.")
         boolean enroll;
 
         @Option(
                 names = {"-d", "--duration"},
-                description = "Validity of the new enrollment (default: 24h).")
+                description = "Lifetime of the new enrollment (default: 24h).")
         String duration = "24h";
 
         @Mixin
@@ -187,7 +185,7 @@ JwtOutput jwt = new JwtOutput();
         @Override
         public void run() {
             if (enroll == (extend || rollKey)) {
-                throw new CommandFailure("add either --re-enroll, or --request-extend or --request-key-roll");
+                throw new CommandFailure("pass either --re-enroll, or one of --request-extend and --request-key-roll");
             }
             ManagementClient client = SavedLogin.load().client();
             if (enroll) {
@@ -199,7 +197,7 @@ JwtOutput jwt = new JwtOutput();
                         COLLECTION + "/" + id + "/re-enroll",
                         JsonNodeFactory.instance.objectNode().put("expiresAt", end.toString()));
                 String enrollment = made.path("id").asText();
-                jwt.messages().println("created enrollment " + enrollment + " until " + end);
+                jwt.messages().println("created enrollment " + enrollment + ", expires at " + end);
                 if (jwt.isRequested()) {
 jwt.write(client.get("enrollments/" + enrollment).path("jwt").asText(), jwt.messages()::println);
 }
@@ -207,7 +205,7 @@ jwt.write(client.get("enrollments/" + enrollment).path("jwt").asText(), jwt.mess
                 client.create(
                         COLLECTION + "/" + id + "/request-extend",
                         JsonNodeFactory.instance.objectNode().put("rollKeys", rollKey));
-                System.out.println("the identity will renew the certificate of authenticator " + id);
+                System.out.println("requested certificate renewal for authenticator " + id);
             }
         }
     }

@@ -51,7 +51,7 @@ public final class CaCommands {
                 names = {"-e", "--auth"},
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Identities can log in with its certificates.")
+                description = "Allow authentication with certificates from this CA.")
         @Nullable
         Boolean logsIn;
 
@@ -59,7 +59,7 @@ public final class CaCommands {
                 names = {"-u", "--autoca"},
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Any of its certificates can enroll. Each one creates an identity.")
+                description = "Allow auto-enrollment: any certificate from this CA can enroll, which creates an identity.")
         @Nullable
         Boolean enrolls;
 
@@ -67,14 +67,14 @@ public final class CaCommands {
                 names = {"-o", "--ottca"},
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Its certificates can enroll with a one-time token.")
+                description = "Allow enrollment with a certificate from this CA and a one-time token.")
         @Nullable
         Boolean enrollsWithToken;
 
         @Option(
                 names = {"-f", "--identity-name-format"},
                 paramLabel = "FORMAT",
-                description = "Names of the identities that --autoca creates, e.g. '[caName]-[commonName]'.")
+                description = "Name format for auto-enrolled identities, e.g. '[caName]-[commonName]'.")
         @Nullable
         String names;
 
@@ -82,7 +82,7 @@ public final class CaCommands {
                 names = {"-l", "--location"},
                 converter = Choice.ExternalIdClaim.class,
                 description =
-                        "Part of a certificate with the identity's external id: COMMON_NAME, SAN_URI or SAN_EMAIL.")
+                        "Certificate field that holds the external id: COMMON_NAME, SAN_URI or SAN_EMAIL.")
         @Nullable
         String location;
 
@@ -90,20 +90,20 @@ public final class CaCommands {
                 names = {"-m", "--matcher"},
                 converter = Choice.ExternalIdClaim.class,
                 description =
-                        "Values to use from that part: ALL, or only those with a certain PREFIX, SUFFIX or SCHEME.")
+                        "Which values of that field to use: ALL, or those that match a PREFIX, SUFFIX or SCHEME.")
         @Nullable
         String matcher;
 
         @Option(
                 names = {"-x", "--matcher-criteria"},
-                description = "The prefix, suffix or scheme for --matcher.")
+                description = "Prefix, suffix or scheme for --matcher.")
         @Nullable
         String matcherCriteria;
 
         @Option(
                 names = {"-p", "--parser"},
                 converter = Choice.ExternalIdClaim.class,
-                description = "NONE uses a value as it is, SPLIT divides it.")
+                description = "How to parse a value: NONE uses it as is, SPLIT splits it.")
         @Nullable
         String parser;
 
@@ -115,7 +115,7 @@ public final class CaCommands {
 
         @Option(
                 names = {"-d", "--index"},
-                description = "Which one of the results is the external id, counted from 0.")
+                description = "Zero-based index of the result to use as the external id.")
         @Nullable
         Integer index;
 
@@ -136,12 +136,12 @@ public final class CaCommands {
 
     @Command(
             name = "ca",
-            description = "Add an outside certificate authority. Its certificates work after 'edge verify ca'.")
+            description = "Register a third-party CA. Its certificates are accepted after 'edge verify ca'.")
     public static final class Create extends Creation.Tagged {
         @Mixin
         Named named = new Named();
 
-        @Parameters(index = "1", paramLabel = "FILE", description = "PEM file of the authority's certificate.")
+        @Parameters(index = "1", paramLabel = "FILE", description = "CA certificate (PEM).")
         Path file = Path.of("");
 
         @Mixin
@@ -169,14 +169,14 @@ public final class CaCommands {
             }
             fields.addTo(body);
             String id = create(COLLECTION, body);
-            say("verify it with the token "
+            say("verification token: "
                     + client().get(COLLECTION + "/" + id)
                             .path("verificationToken")
                             .asText());
         }
     }
 
-    @Command(name = "ca", description = "Change an outside certificate authority.")
+    @Command(name = "ca", description = "Update a third-party CA.")
     public static final class Update extends Change.Tagged {
         @Mixin
         Fields fields = new Fields();
@@ -184,11 +184,11 @@ public final class CaCommands {
         @Option(
                 names = {"-a", "--identity-attributes"},
                 split = ",",
-                description = "Role attributes of the identities that --autoca creates; '' for none.")
+                description = "Role attributes for auto-enrolled identities; '' for none.")
         @Nullable
         List<String> attributes;
 
-        @Option(names = "--clear-external-id-claim", description = "Stop reading external ids from its certificates.")
+        @Option(names = "--clear-external-id-claim", description = "Stop reading external ids from this CA's certificates.")
         boolean clear;
 
         @Override
@@ -217,36 +217,36 @@ public final class CaCommands {
     @Command(
             name = "ca",
             description =
-                    "Prove that you control the key of a certificate authority. Either give a certificate that the"
-                            + " authority signed, with the verification token as common name. Or give the key: it stays"
-                            + " on this machine.")
+                    "Prove that you hold a third-party CA's private key. Pass a certificate that the CA signed"
++ " with the verification token as its common name, or pass the key, which never leaves this"
++ " machine.")
     public static final class Verify implements Runnable {
-        @Parameters(index = "0", paramLabel = "NAME", description = "Name or id of the authority.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "Name or id of the CA.")
         String entity = "";
 
         @Option(
                 names = {"-c", "--cert"},
                 paramLabel = "FILE",
-                description = "PEM file of the certificate with the verification token.")
+                description = "Verification certificate (PEM).")
         Path certificate = Path.of("");
 
         @Option(
                 names = {"-a", "--cacert"},
                 paramLabel = "FILE",
-                description = "PEM file of the authority's certificate, for use with -k.")
+                description = "CA certificate (PEM), for use with -k.")
         Path authority = Path.of("");
 
         @Option(
                 names = {"-k", "--cakey"},
                 paramLabel = "FILE",
-                description = "PEM file of the authority's key. This command signs the proof with it.")
+                description = "CA private key (PEM), used to sign the verification certificate.")
         Path key = Path.of("");
 
         @Override
         public void run() {
             boolean made = !authority.toString().isEmpty() && !key.toString().isEmpty();
             if (made != certificate.toString().isEmpty()) {
-                throw new CommandFailure("add either -c FILE, or both -a FILE and -k FILE");
+                throw new CommandFailure("pass either -c FILE, or both -a FILE and -k FILE");
             }
             ManagementClient client = SavedLogin.load().client();
             String id = client.resolve(COLLECTION, entity);
@@ -264,13 +264,13 @@ public final class CaCommands {
                                 CertificateSubject.of(token, KeyPairs.p256().getPublic(), AlternativeNames.NONE),
                                 PROOF_LIFE));
             } catch (InvalidIdentityException | IllegalArgumentException e) {
-                throw new CommandFailure("the authority's key cannot be used: " + Explanation.of(e), e);
+                throw new CommandFailure("cannot use the CA key: " + Explanation.of(e), e);
             }
         }
     }
 
     /** {@code edge verify}. */
-    @Command(name = "verify", description = "Verify an outside certificate authority.", subcommands = Verify.class)
+    @Command(name = "verify", description = "Verify a third-party CA.", subcommands = Verify.class)
     public static final class VerifyCommand {
         private VerifyCommand() {}
     }

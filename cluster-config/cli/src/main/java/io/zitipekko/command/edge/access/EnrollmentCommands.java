@@ -36,7 +36,7 @@ public final class EnrollmentCommands {
     /** {@code edge re-enroll}. */
     @Command(
             name = "re-enroll",
-            description = "Make the certificate of a router invalid, and create a new enrollment token for it.",
+            description = "Re-enroll a router.",
             subcommands = RouterAgain.class)
     public static final class Again {
         private Again() {}
@@ -45,7 +45,8 @@ public final class EnrollmentCommands {
     @Command(
             name = "edge-router",
             aliases = {"er", "gateway"},
-            description = "A router enrolls again. Its certificate is invalid at once, and older tokens are, too.")
+            description = "Create a new enrollment token for an edge router. Its certificate and older tokens are"
++ " invalidated immediately.")
     static final class RouterAgain implements Runnable {
         @Parameters(paramLabel = "ROUTER", description = "Name or id of the router.")
         String router = "";
@@ -62,8 +63,8 @@ JwtOutput jwt = new JwtOutput();
             if (jwt.isRequested()) {
 jwt.write(client.get(path).path("enrollmentJwt").asText(), jwt.messages()::println);
             } else {
-                System.out.println("the router " + router
-                        + " enrolls again; 'edge list edge-routers -j' has its token, as" + " enrollmentJwt");
+                System.out.println("router " + router
+                        + " can now re-enroll; its token is enrollmentJwt in 'edge list edge-routers -j'");
             }
         }
     }
@@ -75,7 +76,7 @@ jwt.write(client.get(path).path("enrollmentJwt").asText(), jwt.messages()::print
         @Option(
                 names = {"-d", "--duration"},
                 paramLabel = "MINUTES",
-                description = "Validity of the token in minutes (default: ${DEFAULT-VALUE}).")
+                description = "Token lifetime in minutes (default: ${DEFAULT-VALUE}).")
         int minutes = 30;
 
         @Mixin
@@ -99,7 +100,7 @@ jwt.write(client.get(path).path("enrollmentJwt").asText(), jwt.messages()::print
         }
     }
 
-    @Command(name = "ott", description = "The identity gets a certificate from the network.")
+    @Command(name = "ott", description = "Create a one-time token for a certificate from the network's CA.")
     static final class EnrollOnce extends Enrolling {
         @Override
         public void run() {
@@ -107,9 +108,9 @@ jwt.write(client.get(path).path("enrollmentJwt").asText(), jwt.messages()::print
         }
     }
 
-    @Command(name = "ottca", description = "The identity enrolls with a certificate of an outside authority.")
+    @Command(name = "ottca", description = "Create a one-time token for enrollment with a third-party CA certificate.")
     static final class EnrollWithCa extends Enrolling {
-        @Parameters(index = "1", paramLabel = "CA", description = "Name or id of the authority.")
+        @Parameters(index = "1", paramLabel = "CA", description = "Name or id of the CA.")
         String authority = "";
 
         @Override
@@ -118,9 +119,9 @@ jwt.write(client.get(path).path("enrollmentJwt").asText(), jwt.messages()::print
         }
     }
 
-    @Command(name = "updb", description = "The identity enrolls with a user name and a password.")
+    @Command(name = "updb", description = "Create a one-time token for enrollment with a username and password.")
     static final class EnrollWithPassword extends Enrolling {
-        @Parameters(index = "1", paramLabel = "USER", description = "User name.")
+        @Parameters(index = "1", paramLabel = "USER", description = "Username.")
         String user = "";
 
         @Override

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** {@code edge update posture-check KIND …}. */
 @Command(
         name = "posture-check",
-        description = "Change a posture check: a condition on devices.",
+        description = "Update a posture check.",
         subcommands = {
             PostureCheckChange.OfSystem.class,
             PostureCheckChange.OfDomain.class,
@@ -40,7 +40,7 @@ RoleAttributes attributes = new RoleAttributes();
         }
     }
 
-    @Command(name = "os", description = "The device runs one of these operating systems.")
+    @Command(name = "os", description = "Require one of the given operating systems.")
     static final class OfSystem extends Check {
         @Mixin
         PostureCheckFields.OperatingSystems fields = new PostureCheckFields.OperatingSystems();
@@ -51,7 +51,7 @@ RoleAttributes attributes = new RoleAttributes();
         }
     }
 
-    @Command(name = "domain", description = "The device belongs to one of these Windows domains.")
+    @Command(name = "domain", description = "Require membership in one of the given Windows domains.")
     static final class OfDomain extends Check {
         @Mixin
         PostureCheckFields.Domains fields = new PostureCheckFields.Domains();
@@ -62,7 +62,7 @@ RoleAttributes attributes = new RoleAttributes();
         }
     }
 
-    @Command(name = "mac", description = "The device has one of these MAC addresses.")
+    @Command(name = "mac", description = "Require one of the given MAC addresses.")
     static final class OfMac extends Check {
         @Mixin
         PostureCheckFields.MacAddresses fields = new PostureCheckFields.MacAddresses();
@@ -73,7 +73,7 @@ RoleAttributes attributes = new RoleAttributes();
         }
     }
 
-    @Command(name = "mfa", description = "The user of the device gave a one-time password.")
+    @Command(name = "mfa", description = "Require MFA (TOTP).")
     static final class OfMfa extends Check {
         @Mixin
         PostureCheckFields.MfaFields fields = new PostureCheckFields.MfaFields();
@@ -98,7 +98,7 @@ RoleAttributes attributes = new RoleAttributes();
         }
     }
 
-    @Command(name = "process", description = "The device runs this program.")
+    @Command(name = "process", description = "Require a running process.")
     static final class OfProgram extends Check {
         @Option(
                 names = {"-o", "--os"},
@@ -109,7 +109,7 @@ RoleAttributes attributes = new RoleAttributes();
 
         @Option(
                 names = {"-p", "--path"},
-                description = "Absolute path of the program.")
+                description = "Absolute path of the executable.")
         @Nullable
         String path;
 

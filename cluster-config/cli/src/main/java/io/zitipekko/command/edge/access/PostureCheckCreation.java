@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code edge create posture-check KIND …}. */
 @Command(
         name = "posture-check",
-        description = "Create a posture check: a condition on devices. Service policies select checks by role.",
+        description = "Create a posture check: a requirement that service policies can place on devices.",
         subcommands = {
             PostureCheckCreation.OfSystem.class,
             PostureCheckCreation.OfDomain.class,
@@ -43,7 +43,7 @@ public final class PostureCheckCreation {
         }
     }
 
-    @Command(name = "os", description = "The device runs one of these operating systems.")
+    @Command(name = "os", description = "Require one of the given operating systems.")
     static final class OfSystem extends Check {
         @Mixin
         PostureCheckFields.OperatingSystems fields = new PostureCheckFields.OperatingSystems();
@@ -54,7 +54,7 @@ public final class PostureCheckCreation {
         }
     }
 
-    @Command(name = "domain", description = "The device belongs to one of these Windows domains.")
+    @Command(name = "domain", description = "Require membership in one of the given Windows domains.")
     static final class OfDomain extends Check {
         @Mixin
         PostureCheckFields.Domains fields = new PostureCheckFields.Domains();
@@ -65,7 +65,7 @@ public final class PostureCheckCreation {
         }
     }
 
-    @Command(name = "mac", description = "The device has one of these MAC addresses.")
+    @Command(name = "mac", description = "Require one of the given MAC addresses.")
     static final class OfMac extends Check {
         @Mixin
         PostureCheckFields.MacAddresses fields = new PostureCheckFields.MacAddresses();
@@ -76,7 +76,7 @@ public final class PostureCheckCreation {
         }
     }
 
-    @Command(name = "mfa", description = "The user of the device gave a one-time password.")
+    @Command(name = "mfa", description = "Require MFA (TOTP).")
     static final class OfMfa extends Check {
         @Mixin
         PostureCheckFields.MfaFields fields = new PostureCheckFields.MfaFields();
@@ -92,7 +92,7 @@ public final class PostureCheckCreation {
         }
     }
 
-    @Command(name = "process", description = "The device runs this program.")
+    @Command(name = "process", description = "Require a running process.")
     static final class OfProgram extends Check {
         @Parameters(
                 index = "1",
@@ -101,7 +101,7 @@ public final class PostureCheckCreation {
                 description = "Operating system: Linux, macOS, Windows or WindowsServer.")
         String system = "";
 
-        @Parameters(index = "2", paramLabel = "PATH", description = "Absolute path of the program.")
+        @Parameters(index = "2", paramLabel = "PATH", description = "Absolute path of the executable.")
         String path = "";
 
         @Mixin
@@ -117,13 +117,13 @@ public final class PostureCheckCreation {
 
     @Command(
             name = "process-multi",
-            description = "The device runs all or any of these programs. Give all lists in the order of the programs.")
+            description = "Require all or any of several running processes. All lists must be in the same order.")
     static final class OfPrograms extends Check {
         @Parameters(
                 index = "1",
                 paramLabel = "AllOf|AnyOf",
                 converter = Choice.Semantic.class,
-                description = "AllOf: the device runs all programs. AnyOf: one is enough.")
+                description = "AllOf: all processes must be running. AnyOf: one is enough.")
         String semantic = "";
 
         @Parameters(
@@ -131,17 +131,17 @@ public final class PostureCheckCreation {
                 split = ",",
                 paramLabel = "OS,…",
                 converter = Choice.OperatingSystem.class,
-                description = "Operating system of each program.")
+                description = "Operating system of each process.")
         List<String> systems = List.of();
 
-        @Parameters(index = "3", split = ",", paramLabel = "PATH,…", description = "Absolute path of each program.")
+        @Parameters(index = "3", split = ",", paramLabel = "PATH,…", description = "Absolute path of each executable.")
         List<String> paths = List.of();
 
         @Option(
                 names = {"-s", "--hash-sigs"},
                 split = ",",
                 paramLabel = "SHA512|…",
-                description = "SHA-512 hashes of each program's file, with | between several.")
+                description = "SHA-512 hashes of each executable; separate alternatives with |.")
         List<String> hashes = List.of();
 
         @Option(
@@ -149,15 +149,15 @@ public final class PostureCheckCreation {
                 split = ",",
                 paramLabel = "SHA1|…",
                 description =
-                        "SHA-1 fingerprints of the certificates that signed each program, with | between several.")
+                        "SHA-1 fingerprints of each executable's signing certificate; separate alternatives with |.")
         List<String> signers = List.of();
 
         @Override
         public void run() {
             if (systems.size() != paths.size() || hashes.size() > paths.size() || signers.size() > paths.size()) {
-                throw new CommandFailure(paths.size() + " paths, " + systems.size() + " systems, " + hashes.size()
-                        + " lists of hashes, " + signers.size()
-                        + " of fingerprints (expected: one system for each path, and at most one list of each kind)");
+                throw new CommandFailure(paths.size() + " paths, " + systems.size() + " operating systems, " + hashes.size()
+                        + " hash lists, " + signers.size()
+                        + " fingerprint lists (expected: one operating system per path, and at most one list of each kind)");
             }
             ObjectNode body = JSON.createObjectNode().put("semantic", semantic);
             ArrayNode programs = body.putArray("processes");

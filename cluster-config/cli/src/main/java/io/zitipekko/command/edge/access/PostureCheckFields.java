@@ -23,8 +23,8 @@ interface PostureCheckFields {
                 split = ",",
                 paramLabel = "OS[:VERSION]",
                 description =
-                        "Linux, macOS, Windows, WindowsServer, Android or iOS, each with optional ranges of versions,"
-                                + " e.g. 'Linux:>=5.4.0,Windows:>=10.0.0:<12.0.0'.")
+                        "Linux, macOS, Windows, WindowsServer, Android or iOS, each with optional version ranges,"
++ " e.g. 'Linux:>=5.4.0,Windows:>=10.0.0:<12.0.0'.")
         @Nullable
         List<String> systems;
 
@@ -54,7 +54,7 @@ interface PostureCheckFields {
         @Option(
                 names = {"-d", "--domains"},
                 split = ",",
-                description = "Windows domains by their short names, e.g. CORP. The device must be in one of them.")
+                description = "Allowed Windows domains, by NetBIOS name, e.g. CORP.")
         @Nullable
         List<String> domains;
 
@@ -80,7 +80,7 @@ interface PostureCheckFields {
         @Option(
                 names = {"-m", "--mac-addresses"},
                 split = ",",
-                description = "MAC addresses. The device must have one of them.")
+                description = "Allowed MAC addresses.")
         @Nullable
         List<String> addresses;
 
@@ -98,7 +98,7 @@ interface PostureCheckFields {
     final class MfaFields implements PostureCheckFields {
         @Option(
                 names = {"-s", "--seconds"},
-                description = "Seconds for which a one-time password is valid; -1: until the session ends (default).")
+                description = "Seconds until a new TOTP code is required; -1 means never (the default).")
         @Nullable
         Integer seconds;
 
@@ -106,7 +106,7 @@ interface PostureCheckFields {
                 names = {"-w", "--wake"},
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Require a new one-time password after the device wakes up.")
+                description = "Require a new TOTP code after the device wakes.")
         @Nullable
         Boolean wake;
 
@@ -114,7 +114,7 @@ interface PostureCheckFields {
                 names = {"-u", "--unlock"},
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Require a new one-time password after the device is unlocked.")
+                description = "Require a new TOTP code after the device is unlocked.")
         @Nullable
         Boolean unlock;
 
@@ -122,7 +122,7 @@ interface PostureCheckFields {
                 names = "--ignore-legacy",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Ignore --wake and --unlock for applications that cannot report these events.")
+                description = "Ignore --wake and --unlock for SDKs that cannot report these events.")
         @Nullable
         Boolean ignoreLegacy;
 
@@ -147,14 +147,14 @@ interface PostureCheckFields {
                 names = {"-s", "--hash-sigs"},
                 split = ",",
                 paramLabel = "SHA512",
-                description = "SHA-512 hashes of the program's file. One must match.")
+                description = "Allowed SHA-512 hashes of the executable.")
         @Nullable
         List<String> hashes;
 
         @Option(
                 names = {"-f", "--signer-fingerprint"},
                 paramLabel = "SHA1",
-                description = "SHA-1 fingerprint of the certificate that signed the program's file.")
+                description = "SHA-1 fingerprint of the executable's signing certificate.")
         @Nullable
         String signer;
 

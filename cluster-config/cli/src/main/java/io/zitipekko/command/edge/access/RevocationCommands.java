@@ -12,7 +12,8 @@ public final class RevocationCommands {
     @Command(
             name = "revocation",
             description =
-                    "Revoke access tokens before they expire. For legacy sessions use 'edge delete api-session ID'.",
+                    "Revoke access tokens before they expire. For legacy API sessions, use 'edge delete"
++ " api-session ID'.",
             subcommands = {OfIdentity.class, OfSession.class, OfToken.class})
     public static final class Create {
         private Create() {}
@@ -24,7 +25,7 @@ public final class RevocationCommands {
         }
     }
 
-    @Command(name = "identity", description = "Revoke all present access tokens of an identity.")
+    @Command(name = "identity", description = "Revoke all current access tokens of an identity.")
     static final class OfIdentity extends Revoking {
         @Parameters(index = "0", paramLabel = "IDENTITY", description = "Name or id of the identity.")
         String identity = "";
@@ -35,12 +36,12 @@ public final class RevocationCommands {
         }
     }
 
-    @Command(name = "api-session", description = "Revoke the access tokens of one log-in.")
+    @Command(name = "api-session", description = "Revoke the access tokens of one API session.")
     static final class OfSession extends Revoking {
         @Parameters(
                 index = "0",
                 paramLabel = "ID",
-                description = "Id of the API session: the claim z_asid of its tokens.")
+                description = "API session id: the z_asid claim of its tokens.")
         String session = "";
 
         @Override
@@ -51,7 +52,7 @@ public final class RevocationCommands {
 
     @Command(name = "jti", description = "Revoke a single access token.")
     static final class OfToken extends Revoking {
-        @Parameters(index = "0", paramLabel = "ID", description = "Id of the token: its claim jti.")
+        @Parameters(index = "0", paramLabel = "ID", description = "Token id: its jti claim.")
         String token = "";
 
         @Override

@@ -28,41 +28,41 @@ public final class SignerCommands {
     static final class Fields {
         @Option(
                 names = {"-a", "--audience"},
-                description = "Audience that its tokens must name (claim aud).")
+                description = "Required audience (aud claim).")
         @Nullable
         String audience;
 
         @Option(
                 names = {"-u", "--jwks-endpoint"},
                 paramLabel = "URL",
-                description = "Address of its public keys (JWKS).")
+                description = "JWKS URL of the signer's public keys.")
         @Nullable
         String keysUrl;
 
         @Option(
                 names = {"-f", "--cert-file"},
                 paramLabel = "FILE",
-                description = "PEM file of a certificate with its public key, in place of -u.")
+                description = "Signing certificate file (PEM), instead of -u.")
         @Nullable
         Path certificateFile;
 
         @Option(
                 names = {"-p", "--cert-pem"},
                 paramLabel = "PEM",
-                description = "The certificate as text, in place of -f.")
+                description = "Signing certificate as PEM text, instead of -f.")
         @Nullable
         String certificate;
 
         @Option(
                 names = {"-k", "--kid"},
-                description = "Key id in the headers of its tokens; needed with -f and -p.")
+                description = "Key id (kid header) of its tokens; required with -f or -p.")
         @Nullable
         String keyId;
 
         @Option(
                 names = {"-c", "--claims-property"},
                 paramLabel = "CLAIM",
-                description = "Claim that names the identity (default: sub).")
+                description = "Claim that identifies the identity (default: sub).")
         @Nullable
         String claim;
 
@@ -70,7 +70,7 @@ public final class SignerCommands {
                 names = {"-x", "--external-id", "--use-external-id"},
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "The claim has the identity's external id, not its id (default: true).")
+                description = "Match the claim against the identity's external id instead of its id (default: true).")
         @Nullable
         Boolean externalIds;
 
@@ -78,25 +78,25 @@ public final class SignerCommands {
                 names = {"-e", "--enabled"},
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Accept its tokens (default: true).")
+                description = "Accept tokens from this signer (default: true).")
         @Nullable
         Boolean enabled;
 
         @Option(
                 names = {"-y", "--external-auth-url"},
                 paramLabel = "URL",
-                description = "Address of the provider, where users log in.")
+                description = "URL of the identity provider, where users log in.")
         @Nullable
         String url;
 
         @Option(
                 names = "--client-id",
                 paramLabel = "ID",
-                description = "Client id with which applications request tokens there.")
+                description = "OIDC client id that SDKs use to request tokens.")
         @Nullable
         String clientId;
 
-        @Option(names = "--scopes", split = ",", description = "Scopes that applications request there.")
+        @Option(names = "--scopes", split = ",", description = "OIDC scopes that SDKs request.")
         @Nullable
         List<String> scopes;
 
@@ -104,7 +104,7 @@ public final class SignerCommands {
                 names = "--target-token",
                 converter = Choice.TargetToken.class,
                 paramLabel = "ACCESS|ID",
-                description = "Kind of token that the network accepts: access token or ID token (default: ACCESS).")
+                description = "Which token clients present: the access token or the ID token (default: ACCESS).")
         @Nullable
         String targetToken;
 
@@ -112,7 +112,7 @@ public final class SignerCommands {
                 names = "--enroll-to-cert",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Users of the provider can enroll themselves and get a certificate.")
+                description = "Let the provider's users self-enroll and get a certificate.")
         @Nullable
         Boolean enrollToCertificate;
 
@@ -120,28 +120,28 @@ public final class SignerCommands {
                 names = "--enroll-to-token",
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Users of the provider can enroll themselves and log in with its tokens.")
+                description = "Let the provider's users self-enroll and log in with its tokens.")
         @Nullable
         Boolean enrollToToken;
 
         @Option(
                 names = "--enroll-auth-policy",
                 paramLabel = "NAME",
-                description = "Authentication policy for users who enroll themselves (default: default).")
+                description = "Auth policy for self-enrolled identities (default: the policy 'default').")
         @Nullable
         String enrollPolicy;
 
         @Option(
                 names = "--enroll-name-claims-selector",
                 paramLabel = "CLAIM",
-                description = "Claim with the name for the new identity (default: /sub).")
+                description = "Claim that holds the name of a self-enrolled identity (default: /sub).")
         @Nullable
         String enrollName;
 
         @Option(
                 names = "--enroll-attr-claims-selector",
                 paramLabel = "CLAIM",
-                description = "Claim with role attributes for the new identity.")
+                description = "Claim that holds the role attributes of a self-enrolled identity.")
         @Nullable
         String enrollAttributes;
 
@@ -151,7 +151,7 @@ public final class SignerCommands {
             }
             if (certificate != null && keysUrl != null) {
                 throw new CommandFailure(
-                        "give the signer's keys either by their address (-u) or as a certificate (-f or -p)");
+                        "pass either a JWKS URL (-u) or a certificate (-f or -p), not both");
             }
             new Given(body)
                     .put("audience", audience)
@@ -187,12 +187,12 @@ public final class SignerCommands {
     @Command(
             name = "ext-jwt-signer",
             aliases = "external-jwt-signer",
-            description = "Add an identity provider whose tokens (JWT) the network accepts.")
+            description = "Create an external JWT signer: an identity provider whose tokens the network accepts.")
     public static final class Create extends Creation.Tagged {
         @Mixin
         Named named = new Named();
 
-        @Parameters(index = "1", paramLabel = "ISSUER", description = "Issuer that its tokens name (claim iss).")
+        @Parameters(index = "1", paramLabel = "ISSUER", description = "Required issuer (iss claim).")
         String issuer = "";
 
         @Mixin
@@ -202,7 +202,7 @@ public final class SignerCommands {
         public void run() {
             if (fields.audience == null) {
                 throw new CommandFailure(
-                        "add -a AUDIENCE: without it, tokens for other applications would work here, too");
+                        "add -a AUDIENCE: without it, tokens issued for other applications would be accepted too");
             }
             ObjectNode body = JSON.createObjectNode()
                     .put("name", named.name)
@@ -218,11 +218,11 @@ public final class SignerCommands {
     @Command(
             name = "ext-jwt-signer",
             aliases = "external-jwt-signer",
-            description = "Change an identity provider whose tokens (JWT) the network accepts.")
+            description = "Update an external JWT signer.")
     public static final class Update extends Change.Tagged {
         @Option(
                 names = {"-l", "--issuer"},
-                description = "Issuer that its tokens name (claim iss).")
+                description = "Required issuer (iss claim).")
         @Nullable
         String issuer;
 

@@ -63,7 +63,7 @@ record KeyFiles(String identity, String certificate, String key) {
         ZitiIdentityFile file = ZitiIdentityFile.read(Path.of(identity));
         if (file.cert() == null || file.key() == null) {
             throw new CommandFailure(
-                    identity + " holds no certificate: log in with its user name (-u) or a token (-e)");
+                    identity + " has no certificate: log in with a username (-u) or an external JWT (-e)");
         }
         return IdentityConfig.client(file.cert(), file.key(), "pem:" + caPem);
     }

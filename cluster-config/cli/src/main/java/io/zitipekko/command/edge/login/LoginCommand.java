@@ -44,8 +44,8 @@ public final class LoginCommand implements Runnable {
             arity = "0..1",
             paramLabel = "HOST:PORT",
             description =
-                    "Address of the controller's API. https:// and a path are optional (default: the address in the"
-                            + " identity file, else that of the last log-in, else "
+                    "Controller API address; https:// and a path are optional (default: the address in the"
++ " identity file, else that of the last login, else "
                             + USUAL + ").")
     String host = "";
 
@@ -55,41 +55,41 @@ public final class LoginCommand implements Runnable {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "Identity file. Its certificate is used to log in.")
+            description = "Log in with the certificate in this identity file.")
     Path identity = Path.of("");
 
     @Option(
             names = {"-c", "--client-cert"},
             paramLabel = "FILE",
-            description = "PEM file of a certificate to log in with.")
+            description = "Log in with this client certificate (PEM).")
     Path certificate = Path.of("");
 
     @Option(
             names = {"-k", "--client-key"},
             paramLabel = "FILE",
-            description = "PEM file of the certificate's key.")
+            description = "Private key of the client certificate (PEM).")
     Path key = Path.of("");
 
     @Option(
             names = {"-t", "--token"},
-            description = "Token of an existing session, in place of a new log-in.")
+            description = "Use this existing session token instead of logging in.")
     String token = "";
 
     @Option(
             names = "--ca",
             description =
-                    "PEM file of authorities to trust (default: those that the controller sends, after you confirm).")
+                    "PEM file of CAs to trust (default: fetch them from the controller and ask for confirmation).")
     Path ca = Path.of("");
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Trust the authorities that the controller sends, without asking.")
+            description = "Trust the controller's CA bundle without asking.")
     boolean yes;
 
     @Override
     public void run() {
         if (certificate.toString().isEmpty() != key.toString().isEmpty()) {
-            throw new CommandFailure("a certificate and its key go together: add both -c FILE and -k FILE");
+            throw new CommandFailure("-c FILE and -k FILE must be used together");
         }
         Optional<ZitiIdentityFile> file = identityFile();
         URI base = ControllerUrl.base(address(file));
@@ -101,11 +101,11 @@ public final class LoginCommand implements Runnable {
         try {
             String trusted = authorities(url, file);
             String who = token.isEmpty() ? logIn(url, trusted, keys) : withToken(url, trusted, keys);
-            System.out.println("logged in to " + url + who + "; saved in " + SavedLogin.file());
+            System.out.println("logged in to " + url + who + "; session saved in " + SavedLogin.file());
         } catch (ManagementException | CommandFailure e) {
             throw base.getPort() < 0 && isUnreachable(e)
                     ? new CommandFailure(
-                            e.getMessage() + " No port was given, so 443 was tried; controllers mostly use 1280", e)
+                            e.getMessage() + " No port was given, so 443 was tried; controllers usually listen on 1280", e)
                     : e;
         }
     }
@@ -185,16 +185,15 @@ public final class LoginCommand implements Runnable {
 
     private static String lasting(LoggedIn login) {
         Duration life = login.lifetime();
-        return login.renewal().isPresent() ? "" : " (ends after " + life.toMinutes() + " minutes without use)";
+        return login.renewal().isPresent() ? "" : " (expires after " + life.toMinutes() + " minutes of inactivity)";
     }
 
     private static String userName() {
         Console console = System.console();
-        String typed = console == null ? null : console.readLine("user name: ");
+        String typed = console == null ? null : console.readLine("username: ");
         if (typed == null || typed.isBlank()) {
             throw new CommandFailure(
-                    "no user name was given: add -u USER, or log in with -f IDENTITY.json, -e TOKEN.jwt"
-                            + " or --browser");
+                    "no username given: add -u USER, or log in with -f IDENTITY.json, -e TOKEN.jwt or --browser");
         }
         return typed.strip();
     }
@@ -219,15 +218,15 @@ public final class LoginCommand implements Runnable {
     }
 
     private static void confirm(String url, List<X509Certificate> found) {
-        System.err.println(url + " says that its certificates come from:");
+        System.err.println(url + " presents these CA certificates:");
         found.forEach(c -> System.err.println("  " + c.getSubjectX500Principal() + "  SHA-1 " + Fingerprint.of(c)));
         Console console = System.console();
         if (console == null) {
-            throw new CommandFailure("cannot ask whether to trust them without a terminal: add --ca FILE, or --yes");
+            throw new CommandFailure("cannot confirm the CA certificates without a terminal: add --ca FILE or --yes");
         }
         String answer = console.readLine("trust them? [y/N] ");
         if (answer == null || !answer.strip().toLowerCase(Locale.ROOT).matches("y|yes")) {
-            throw new CommandFailure("not trusted, not logged in");
+            throw new CommandFailure("login aborted: CA certificates not trusted");
         }
     }
 }

@@ -3,7 +3,7 @@ package io.zitipekko.command.edge.login;
 import picocli.CommandLine.Command;
 
 /** {@code edge logout}: ends and forgets the saved session. */
-@Command(name = "logout", description = "End the saved session of the last log-in, and delete it.")
+@Command(name = "logout", description = "Log out and delete the saved session.")
 public final class LogoutCommand implements Runnable {
     @Override
     public void run() {

@@ -111,7 +111,7 @@ public record SavedLogin(
         try {
             return JSON.readValue(file().toFile(), SavedLogin.class);
         } catch (IOException e) {
-            throw new CommandFailure("the saved log-in in " + file() + " cannot be read: log in again", e);
+            throw new CommandFailure("the saved login in " + file() + " cannot be read: log in again", e);
         }
     }
 
@@ -196,7 +196,7 @@ public record SavedLogin(
             List<String> known = client(tls()).controllers();
             return with(known.stream().filter(other -> !other.equals(url)).toList());
         } catch (ManagementException e) {
-            LOG.debug("the other controllers are unknown: {}", e.getMessage());
+            LOG.debug("cannot list the other controllers: {}", e.getMessage());
             return this;
         }
     }
@@ -228,7 +228,7 @@ public record SavedLogin(
             // Another client of the same command was first.
             return;
         }
-        System.err.println(url + " does not answer or cannot serve: going on at " + other);
+        System.err.println(url + " is unavailable: failing over to " + other);
         if (last) {
             at(other).save();
         }
@@ -252,7 +252,7 @@ public record SavedLogin(
                 failure = failure == null ? e : failure;
             }
         }
-        throw Objects.requireNonNull(failure, "a log-in has a controller");
+        throw Objects.requireNonNull(failure, "a login has a controller");
     }
 
     private SavedLogin renewedThere(SSLContext tls) {
@@ -267,7 +267,7 @@ public record SavedLogin(
                 throw new CommandFailure("cannot reach the controller at " + url + ": " + Explanation.of(cause), e);
             }
             throw new CommandFailure(
-                    "the log-in has ended: run '" + ProgramName.typed() + " edge login' again (" + Explanation.of(cause)
+                    "the session has expired or was revoked: run '" + ProgramName.typed() + " edge login' again (" + Explanation.of(cause)
                             + ")",
                     e);
         }
@@ -297,7 +297,7 @@ public record SavedLogin(
         try {
             PkiFolder.write(file(), JSON.writeValueAsString(this), "rw-------");
         } catch (IOException e) {
-            throw new CommandFailure("the log-in cannot be saved in " + file() + ": " + Explanation.of(e), e);
+            throw new CommandFailure("cannot save the login in " + file() + ": " + Explanation.of(e), e);
         }
     }
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 /** {@code edge update KIND …}. */
 @Command(
         name = "update",
-        description = "Change an entity. Fields without an option keep their values.",
+        description = "Update an entity. Omitted options keep their current values, not the defaults.",
         subcommands = {
             UpdateIdentity.class,
             UpdateRouter.class,

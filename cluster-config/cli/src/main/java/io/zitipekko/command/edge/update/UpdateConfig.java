@@ -9,18 +9,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code edge update config}. */
-@Command(name = "config", description = "Change a config.")
+@Command(name = "config", description = "Update a config.")
 final class UpdateConfig extends Change.Tagged {
     @Option(
             names = {"-d", "--data"},
             paramLabel = "JSON",
-            description = "New data in place of all present data.")
+            description = "New config data. Replaces all current data.")
     String data = "";
 
     @Option(
             names = {"-f", "--json-file"},
             paramLabel = "FILE",
-            description = "Read the new data from this file.")
+            description = "Read the new config data from this file.")
     Path file = Path.of("");
 
     @Override
@@ -33,7 +33,7 @@ final class UpdateConfig extends Change.Tagged {
         ObjectNode body = JSON.createObjectNode();
         boolean inFile = !file.toString().isEmpty();
         if (inFile && !text.isEmpty()) {
-            throw new CommandFailure("--data and --json-file exclude each other: give one of them");
+            throw new CommandFailure("--data and --json-file are mutually exclusive");
         }
         if (inFile) {
             body.set(field, Creation.objectIn(file));
@@ -44,7 +44,7 @@ final class UpdateConfig extends Change.Tagged {
     }
 
     /** {@code edge update config-type}. */
-    @Command(name = "config-type", description = "Change a config type.")
+    @Command(name = "config-type", description = "Update a config type.")
     static final class Type extends Change.Tagged {
         @Option(
                 names = {"-d", "--data"},

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code edge update identity}. */
-@Command(name = "identity", description = "Change an identity.")
+@Command(name = "identity", description = "Update an identity.")
 final class UpdateIdentity extends Change.Tagged {
     @Mixin
 IdentityFields fields = new IdentityFields();

@@ -9,7 +9,8 @@ import picocli.CommandLine.Parameters;
 /** {@code edge update identity-configs}. */
 @Command(
         name = "identity-configs",
-        description = "Give one identity another config for a service. It replaces the service's own of the same type.")
+        description = "Override a service config for one identity. The override replaces the service's config of"
++ " the same type.")
 final class UpdateIdentityConfigs implements Runnable {
     @Parameters(index = "0", paramLabel = "IDENTITY", description = "Name or id of the identity.")
     String identity = "";
@@ -22,7 +23,7 @@ final class UpdateIdentityConfigs implements Runnable {
 
     @Option(
             names = {"-r", "--remove"},
-            description = "Take this config away again.")
+            description = "Remove the override.")
     boolean remove;
 
     @Override
@@ -34,6 +35,6 @@ final class UpdateIdentityConfigs implements Runnable {
                 client.resolve("configs", config),
                 !remove);
         System.out.println(
-                identity + (remove ? " no longer gets " : " now gets ") + config + " for the service " + service);
+                identity + (remove ? " no longer uses " : " now uses ") + config + " for service " + service);
     }
 }

@@ -17,7 +17,7 @@ abstract class UpdatePolicy extends Change.Tagged {
     @Option(
             names = {"-s", "--semantic"},
             converter = Choice.Semantic.class,
-            description = "AnyOf: an entity needs one of the listed attributes. AllOf: it needs all.")
+            description = "AnyOf matches entities with any of the role attributes, AllOf those with all of them.")
     @Nullable
     String semantic;
 
@@ -30,7 +30,7 @@ each.addTo(body, client);
 change(client, collection, body);
 }
 
-    @Command(name = "service-policy", aliases = "sp", description = "Change which identities dial or host services.")
+    @Command(name = "service-policy", aliases = "sp", description = "Update a service policy.")
     static final class OfServices extends UpdatePolicy {
         @Mixin
 PolicyRoles.Identities identities = new PolicyRoles.Identities();
@@ -50,7 +50,7 @@ PolicyRoles.PostureChecks checks = new PolicyRoles.PostureChecks();
     @Command(
             name = "edge-router-policy",
             aliases = "erp",
-            description = "Change which identities connect to which edge routers.")
+            description = "Update an edge router policy.")
     static final class OfEdgeRouters extends UpdatePolicy {
         @Mixin
 PolicyRoles.Identities identities = new PolicyRoles.Identities();
@@ -67,7 +67,7 @@ PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
     @Command(
             name = "service-edge-router-policy",
             aliases = "serp",
-            description = "Change which edge routers carry which services.")
+            description = "Update a service edge router policy.")
     static final class OfServicesAtEdgeRouters extends UpdatePolicy {
         @Mixin
 PolicyRoles.Services services = new PolicyRoles.Services();

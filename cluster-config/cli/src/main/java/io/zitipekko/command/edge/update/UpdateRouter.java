@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "edge-router",
         aliases = {"er", "gateway"},
-        description = "Change an edge router.")
+        description = "Update an edge router.")
 final class UpdateRouter extends Change {
     @Mixin
 RoleAttributes attributes = new RoleAttributes();
@@ -30,7 +30,7 @@ RoleAttributes attributes = new RoleAttributes();
             names = "--tunneler-enabled",
             arity = "0..1",
             fallbackValue = "true",
-            description = "Allow the router to run a tunneler: true (default) or false.")
+            description = "Allow the router to run a tunneler.")
     @Nullable
     Boolean tunneler;
 

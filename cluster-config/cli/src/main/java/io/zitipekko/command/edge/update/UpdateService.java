@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code edge update service}. */
-@Command(name = "service", description = "Change a service.")
+@Command(name = "service", description = "Update a service.")
 final class UpdateService extends Change.Tagged {
     private static final String COLLECTION = "services";
     private static final List<String> FIELDS =

@@ -11,13 +11,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code edge update terminator}. */
-@Command(name = "terminator", description = "Change a terminator; 'edge list terminators' shows the ids.")
+@Command(name = "terminator", description = "Update a terminator. 'edge list terminators' shows the ids.")
 final class UpdateTerminator extends Change.Tagged {
-    @Option(names = "--router", description = "New router (name or id).")
+    @Option(names = "--router", description = "New router, by name or id.")
     @Nullable
     String router;
 
-    @Option(names = "--address", description = "New address of the server, e.g. tcp:localhost:80.")
+    @Option(names = "--address", description = "New server address, e.g. tcp:localhost:80.")
     @Nullable
     String address;
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code edge update transit-router}. */
-@Command(name = "transit-router", description = "Change a router without an edge.")
+@Command(name = "transit-router", description = "Update a transit router.")
 final class UpdateTransitRouter extends Change.Tagged {
     @Mixin
 RouterFields fields = new RouterFields();
