@@ -92,6 +92,7 @@ write_addresses() { # OLD-ADDRESS
   for each in $(each_of "$controllers"); do others="$others${others:+, }\"tls:$each\""; done
   # Without 'bind' the first release listens at the host itself. In Kubernetes this is a service, so it would not start after 'helm rollback'.
   case $host in *.svc) bind=', bind: "0.0.0.0"' ;; *) bind= ;; esac
+  # 'others' is the former name of 'peers', and the only one that 0.1.0 reads after a rollback.
   sed -i -e '/^  pekko: {/d' \
     -e "s/^  dataDir: .*/&\n  pekko: {host: \"$host\", port: ${cluster##*:}$bind, others: [$others]}/" controller.yml
 }

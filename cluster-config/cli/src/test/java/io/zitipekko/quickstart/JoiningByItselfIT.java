@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Controllers with {@code cluster.pekko.others}, as processes. Nobody adds them. */
+/** Controllers with {@code cluster.pekko.peers}, as processes. Nobody adds them. */
 class JoiningByItselfIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int CONTROLLERS = 3;
@@ -49,7 +49,7 @@ class JoiningByItselfIT {
         home.prepare();
         String all = IntStream.range(0, CONTROLLERS)
                 .mapToObj(i -> "\"tls:127.0.0.1:" + home.controllerPort(i) + "\"")
-                .collect(Collectors.joining(", ", "others: [", "]"));
+                .collect(Collectors.joining(", ", "peers: [", "]"));
         for (int i = 0; i < CONTROLLERS; i++) {
             Path file = home.controllerFile(i);
             Files.writeString(

@@ -94,8 +94,12 @@ public final class ControllerConfigReader {
     }
 
     private static ControllerConfig read(Path file, Function<String, String> environment, Clock clock) {
-        return YamlFile.read(file, environment, root -> new ControllerConfigReader(file, root, clock).read());
-    }
+        return YamlFile.read(file, environment, root -> read(file, root, clock));
+}
+
+static ControllerConfig read(Path file, Section root, Clock clock) {
+return new ControllerConfigReader(file, root, clock).read();
+}
 
     private ControllerConfig read() {
         ConfigFiles.requireVersion(root, file);

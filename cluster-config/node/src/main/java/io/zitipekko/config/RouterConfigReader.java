@@ -82,13 +82,15 @@ public final class RouterConfigReader {
 
     private static RouterSettings readForRun(
             Path file, Function<String, String> environment, List<String> warnings, Clock clock) {
-        return YamlFile.read(file, environment, root -> {
+        return YamlFile.read(file, environment, root -> readForRun(file, root, warnings, clock));
+}
+
+static RouterSettings readForRun(Path file, Section root, List<String> warnings, Clock clock) {
             RouterConfigReader reader = new RouterConfigReader(file, root);
             RouterSettings settings = reader.settings(clock);
             reader.warnings.addAll(ConfigFiles.withoutEffect(reader.root, file));
             warnings.addAll(reader.warnings);
             return settings;
-        });
     }
 
     private RouterConfig basics(Predicate<Path> writable) {

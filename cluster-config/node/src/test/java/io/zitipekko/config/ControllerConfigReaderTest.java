@@ -636,7 +636,7 @@ final class ControllerConfigReaderTest {
                   applyTimeout: 20s
                   snapshotInterval: 2m
                   colour: red
-                  pekko: {host: c1.example.org, port: 6264, others: ["tls:c2.example.org:1280"]}
+                  pekko: {host: c1.example.org, port: 6264, peers: ["tls:c2.example.org:1280"]}
                 """));
         assertThat(file.cluster().others()).containsExactly(TransportAddress.tls("c2.example.org", 1280));
 
@@ -653,7 +653,27 @@ final class ControllerConfigReaderTest {
     }
 
     @Test
-    void anIpv6AddressForOtherControllersStandsInBracketsBeforeItsPort() throws IOException {
+void theFormerNamesOfRenamedKeysStillWork() throws IOException {
+ControllerConfig file = read(withPekko("{host: c1, port: 1, others: ['tls:c2:1280']}") + "\nfleet: {host: c1, port: 2, mostRouters: 7}");
+
+assertThat(file.cluster().others()).containsExactly(TransportAddress.tls("c2", 1280));
+assertThat(file.settings().fleet().orElseThrow().mostRouters()).isEqualTo(7);
+assertThat(file.warnings()).noneMatch(warning -> warning.contains("pekko.others") || warning.contains("mostRouters"));
+refused(FULL + "\nfleet: {host: c1, port: 2, mostRouters: 0}", "fleet.mostRouters: '0'");
+}
+
+@Test
+void bothNamesOfARenamedKeyMustHaveTheSameValue() throws IOException {
+ControllerConfig file = read(FULL + "\nfleet: {host: c1, port: 2, mostRouters: 7, maxRouters: 7}");
+
+assertThat(file.settings().fleet().orElseThrow().mostRouters()).isEqualTo(7);
+assertThat(file.warnings()).noneMatch(warning -> warning.contains("fleet."));
+refused(FULL + "\nfleet: {host: c1, port: 2, mostRouters: 7, maxRouters: 8}", "fleet.maxRouters", "fleet.mostRouters");
+refused(withPekko("{host: c1, port: 1, others: ['tls:c2:1280'], peers: ['tls:c3:1280']}"), "cluster.pekko.peers", "cluster.pekko.others");
+}
+
+@Test
+void anIpv6AddressForOtherControllersStandsInBracketsBeforeItsPort() throws IOException {
         ControllerConfig.Cluster cluster =
                 read(withPekko("{host: '::1', port: 6264}")).cluster();
 

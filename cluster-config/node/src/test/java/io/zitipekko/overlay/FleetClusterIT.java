@@ -44,7 +44,7 @@ final class FleetClusterIT {
         home.prepare();
         append(
                 home.controllerFile(),
-                "fleet: {host: 127.0.0.1, port: " + fleetPorts + ", mostRouters: " + ROOM + "}\n");
+                "fleet: {host: 127.0.0.1, port: " + fleetPorts + ", maxRouters: " + ROOM + "}\n");
         for (int i = 0; i < ROUTERS; i++) {
             Path file = home.routerFile(i);
             Files.writeString(file, Files.readString(file).replaceFirst("(?m)^ctrl:", "ctrl:\n  join: cluster"));

@@ -64,16 +64,19 @@ public final class ClusterSection {
                 MemberHost.bind(own.get()),
                 cluster.bool("preferredLeader").orElse(false),
                 timing(cluster),
-                own.get().texts("others").stream()
-                        .map(text -> other(own.get(), text))
-                        .toList());
+                peers(own.get()));
     }
 
-    private static TransportAddress other(Section own, String text) {
+    private static List<TransportAddress> peers(Section own) {
+String key = own.renamed("peers", "others");
+return own.texts(key).stream().map(text -> peer(own, key, text)).toList();
+}
+
+private static TransportAddress peer(Section own, String key, String text) {
         try {
             return TransportAddress.parse(text);
         } catch (IllegalArgumentException e) {
-            throw own.wrong("others", text, "tls:HOST:PORT for each of the other controllers");
+            throw own.wrong(key, text, "tls:HOST:PORT for each of the other controllers");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.zitipekko.config.section;
 
+import org.jspecify.annotations.Nullable;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.GoDuration;
@@ -33,27 +34,51 @@ public final class Section {
     private final List<Section> children = new ArrayList<>();
     private final List<String> repeated;
 
-    private Section(String path, Map<?, ?> values) {
-        this(path, values, List.of());
-    }
+/** Shared by all sections of a file. */
+private final Set<String> requested;
 
-    /** @param repeated warnings about lines of the file, such as keys that occur twice */
-    public Section(String path, Map<?, ?> values, List<String> repeated) {
-        this.path = path;
+/** @param repeated warnings about lines of the file, such as keys that occur twice */
+public Section(String path, Map<?, ?> values, List<String> repeated) {
+this(path, values, repeated, new LinkedHashSet<>());
+}
+
+private Section(String path, Map<?, ?> values, List<String> repeated, Set<String> requested) {
+this.path = path;
+this.requested = requested;
         this.repeated = List.copyOf(repeated);
         Map<String, Object> byName = new LinkedHashMap<>();
         values.forEach((k, v) -> byName.put(String.valueOf(k), v));
         this.values = byName;
     }
 
-    /** The path of a key for messages, e.g. {@code edge.api.address}. */
+    private Section child(String path, Map<?, ?> values) {
+return new Section(path, values, List.of(), requested);
+}
+
+/** The path of a key for messages, e.g. {@code edge.api.address}. */
     public String at(String key) {
         return path.isEmpty() ? key : path + "." + key;
     }
 
     public boolean has(String key) {
-        return values.get(key) != null;
-    }
+return lookUp(key) != null;
+}
+
+/**
+ * The name under which to read a renamed key: the former one if the file uses it.
+ *
+ * @throws ConfigException if the file gives the two names different values
+ */
+public String renamed(String key, String former) {
+tolerate(key, former);
+if (values.get(former) == null) {
+return key;
+}
+if (has(key) && !texts(key).equals(texts(former))) {
+throw new ConfigException(at(key) + " and its former name " + at(former) + " have different values: remove " + former);
+}
+return former;
+}
 
     public Set<String> keys() {
         return values.keySet();
@@ -158,7 +183,7 @@ public final class Section {
         if (!(v instanceof Map<?, ?> map)) {
             throw wrong(key, v, "a section");
         }
-        Section child = new Section(at(key), map);
+        Section child = child(at(key), map);
         children.add(child);
         return Optional.of(child);
     }
@@ -168,12 +193,12 @@ public final class Section {
         if (keys.length == 0) {
             return List.of(this);
         }
-        Object value = values.get(keys[0]);
+        Object value = lookUp(keys[0]);
         List<?> entries = value instanceof List<?> list ? list : Collections.singletonList(value);
         List<Section> found = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i) instanceof Map<?, ?> map) {
-                Section child = new Section(at(keys[0]) + (value instanceof List ? "[" + i + "]" : ""), map);
+                Section child = child(at(keys[0]) + (value instanceof List ? "[" + i + "]" : ""), map);
                 found.addAll(child.peek(Arrays.copyOfRange(keys, 1, keys.length)));
             }
         }
@@ -198,7 +223,7 @@ public final class Section {
             if (!(list.get(i) instanceof Map<?, ?> map)) {
                 throw wrong(key + "[" + i + "]", String.valueOf(list.get(i)), "a section");
             }
-            Section child = new Section(at(key) + "[" + i + "]", map);
+            Section child = child(at(key) + "[" + i + "]", map);
             children.add(child);
             out.add(child);
         }
@@ -251,7 +276,12 @@ public final class Section {
         return out;
     }
 
-    public ConfigException missing(String key) {
+    /** The paths of all keys that readers have asked this file for, present or not. The manual must list exactly these. */
+public Set<String> requested() {
+return Set.copyOf(requested);
+}
+
+public ConfigException missing(String key) {
         return new ConfigException(at(key) + " is missing: add it ('" + ProgramName.typed()
                 + " create config' generates a complete file)");
     }
@@ -265,8 +295,13 @@ public final class Section {
         return s.length() <= 80 ? s : s.substring(0, 77) + "...";
     }
 
-    private @org.jspecify.annotations.Nullable Object value(String key) {
-        read.add(key);
-        return values.get(key);
-    }
+    private @Nullable Object value(String key) {
+read.add(key);
+return lookUp(key);
+}
+
+private @Nullable Object lookUp(String key) {
+requested.add(at(key));
+return values.get(key);
+}
 }

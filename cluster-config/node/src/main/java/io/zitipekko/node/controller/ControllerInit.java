@@ -45,7 +45,7 @@ public final class ControllerInit {
         return !OtherControllers.namedIn(file).isEmpty() && !ControllerSystem.holdsLog(file)
                 ? CompletableFuture.failedFuture(new NodeException(
                         "the controller must be running to initialize a cluster, because it first asks"
-                                + " those in cluster.pekko.others whether one exists: start it, and rerun this"
+                                + " those in cluster.pekko.peers whether one exists: start it, and rerun this"
                                 + " command"))
                 : ControllerSystem.whileStopped(
                         file, clock, context -> createAdministrator(context, user, password, name));

@@ -122,7 +122,7 @@ final class MemberStart implements MemberCalls {
 
     private CompletionStage<ControllerNode> awaitNetwork() {
         state = others.exist()
-                ? "it is waiting to be added by one of the controllers in cluster.pekko.others"
+                ? "it is waiting to be added by one of the controllers in cluster.pekko.peers"
                 : "it is waiting to be added; run '" + ProgramName.typed() + " agent cluster add "
                         + file.settings().control().advertise() + "' on a cluster member, or '" + ProgramName.typed()
                         + " agent cluster init USER PASSWORD NAME' here to initialize a new cluster";

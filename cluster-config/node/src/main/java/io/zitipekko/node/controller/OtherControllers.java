@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The controllers in {@code cluster.pekko.others}. With them a controller joins its network without a command, and never
+ * The controllers in {@code cluster.pekko.peers}. With them a controller joins its network without a command, and never
  * begins a second one.
  */
 final class OtherControllers {
@@ -77,7 +77,7 @@ final class OtherControllers {
                 .handle((confirmed, failure) -> {
                     if (failure != null) {
                         throw new NodeException(
-                                "a cluster is initialized only after every controller in cluster.pekko.others"
+                                "a cluster is initialized only after every controller in cluster.pekko.peers"
                                         + " has confirmed that it has none: " + Explanation.of(Cause.of(failure)));
                     }
                     return null;

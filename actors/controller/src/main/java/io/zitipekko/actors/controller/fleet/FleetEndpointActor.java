@@ -111,7 +111,7 @@ final class FleetEndpointActor extends AbstractBehavior<FleetEndpoint.Command> {
 
     static String full(FleetSettings settings) {
         return "the cluster has reached its limit of " + settings.mostRouters()
-                + " routers (fleet.mostRouters in the controllers' config files)";
+                + " routers (fleet.maxRouters in the controllers' config files)";
     }
 
     /** A router knocks first. So only one whose place was lost meanwhile, or one with a fault, is refused here. */
