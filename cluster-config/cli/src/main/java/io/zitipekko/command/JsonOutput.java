@@ -1,12 +1,14 @@
 package io.zitipekko.command;
 
-import picocli.CommandLine.Option;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import picocli.CommandLine.Option;
 
 /** The option {@code -j} of commands that call the controller's API. */
 public final class JsonOutput {
-    @Option(names = {"-j", "--output-json"}, description = "Print the controller's response as JSON.")
+    @Option(
+            names = {"-j", "--output-json"},
+            description = "Print the controller's response as JSON.")
     boolean requested;
 
     public boolean isRequested() {
@@ -15,6 +17,7 @@ public final class JsonOutput {
 
     /** Prints the payload of a response in the API's envelope, as OpenZiti's CLI does. */
     public void printData(JsonNode data) {
-        System.out.println(JsonNodeFactory.instance.objectNode().set("data", data).toPrettyString());
+        System.out.println(
+                JsonNodeFactory.instance.objectNode().set("data", data).toPrettyString());
     }
 }

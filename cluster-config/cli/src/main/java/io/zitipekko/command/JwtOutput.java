@@ -1,14 +1,16 @@
 package io.zitipekko.command;
 
-import picocli.CommandLine.Option;
-import java.nio.file.Path;
-import java.io.PrintStream;
-import java.util.function.Consumer;
 import io.zitipekko.pki.PkiFolder;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import picocli.CommandLine.Option;
 
 /** The option {@code -o} of commands that issue an enrollment token. */
 public final class JwtOutput {
-    @Option(names = {"-o", "--jwt-output-file"}, description = "Write the enrollment token (JWT) to this file.")
+    @Option(
+            names = {"-o", "--jwt-output-file"},
+            description = "Write the enrollment token (JWT) to this file.")
     Path file = Path.of("");
 
     public boolean isRequested() {

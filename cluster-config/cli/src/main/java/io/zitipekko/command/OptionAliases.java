@@ -1,7 +1,7 @@
 package io.zitipekko.command;
 
-import java.util.List;
 import java.lang.reflect.Field;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -15,7 +15,10 @@ final class OptionAliases {
         CommandSpec spec = command.getCommandSpec();
         for (OptionSpec option : List.copyOf(spec.options())) {
             if (option.userObject() instanceof Field field && field.isAnnotationPresent(Formerly.class)) {
-                spec.addOption(option.toBuilder().names(field.getAnnotation(Formerly.class).value()).hidden(true).build());
+                spec.addOption(option.toBuilder()
+                        .names(field.getAnnotation(Formerly.class).value())
+                        .hidden(true)
+                        .build());
             }
         }
         // A subcommand is listed once for each of its names.

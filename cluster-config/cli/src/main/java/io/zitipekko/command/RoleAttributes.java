@@ -1,13 +1,17 @@
 package io.zitipekko.command;
 
-import picocli.CommandLine.Option;
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /** The option {@code -a} of commands that create or update an entity that policies select. */
 public final class RoleAttributes {
-    @Option(names = {"-a", "--role-attributes"}, split = ",", paramLabel = "ATTRIBUTE",
-            description = "Role attributes, which policies match as #attribute. An update replaces the list; '' clears it.")
+    @Option(
+            names = {"-a", "--role-attributes"},
+            split = ",",
+            paramLabel = "ATTRIBUTE",
+            description =
+                    "Role attributes, which policies match as #attribute. An update replaces the list; '' clears it.")
     @Nullable
     List<String> attributes;
 
@@ -18,6 +22,11 @@ public final class RoleAttributes {
 
     /** Without blank entries, which a trailing comma causes. */
     public List<String> orEmpty() {
-        return attributes == null ? List.of() : attributes.stream().map(String::strip).filter(role -> !role.isEmpty()).toList();
+        return attributes == null
+                ? List.of()
+                : attributes.stream()
+                        .map(String::strip)
+                        .filter(role -> !role.isEmpty())
+                        .toList();
     }
 }

@@ -18,8 +18,7 @@ final class WrongArguments implements IParameterExceptionHandler {
     /** Commands that OpenZiti's command line also has, with more subcommands. */
     private static final Set<String> OPENZITI = Set.of("agent", "edge", "fabric", "ops");
 
-    private static final String ELSEWHERE =
-            "; OpenZiti's 'ziti' CLI may have it, and works with this controller";
+    private static final String ELSEWHERE = "; OpenZiti's 'ziti' CLI may have it, and works with this controller";
 
     @Override
     public int handleParseException(ParameterException e, String[] args) {

@@ -25,7 +25,8 @@ final class OptionAliasesTest {
         "controller edge reset-password c.yml, --without-app, ,    --remove-mfa,   true",
         "quickstart,                           --rehearse,    ,    --training-run, true"
     })
-    void aFormerNameSetsTheOptionAndStaysOutOfTheHelp(String words, String former, String argument, String name, String value) {
+    void aFormerNameSetsTheOptionAndStaysOutOfTheHelp(
+            String words, String former, String argument, String name, String value) {
         String[] line = (words + " " + former + Objects.toString(argument, "")).split(" ");
 
         List<CommandLine> commands = PROGRAM.parseArgs(line).asCommandLineList();

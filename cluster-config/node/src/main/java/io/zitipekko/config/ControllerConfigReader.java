@@ -11,11 +11,11 @@ import io.zitipekko.config.section.ClusterSection;
 import io.zitipekko.config.section.EventsSection;
 import io.zitipekko.config.section.FixedLimits;
 import io.zitipekko.config.section.FleetSection;
+import io.zitipekko.config.section.IdentitySection;
 import io.zitipekko.config.section.KeyFetchSection;
 import io.zitipekko.config.section.OidcSection;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.config.section.WebSection;
-import io.zitipekko.node.ProductVersion;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Fingerprint;
@@ -30,6 +30,7 @@ import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
+import io.zitipekko.version.ProductVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,20 +96,20 @@ public final class ControllerConfigReader {
 
     private static ControllerConfig read(Path file, Function<String, String> environment, Clock clock) {
         return YamlFile.read(file, environment, root -> read(file, root, clock));
-}
+    }
 
-static ControllerConfig read(Path file, Section root, Clock clock) {
-return new ControllerConfigReader(file, root, clock).read();
-}
+    static ControllerConfig read(Path file, Section root, Clock clock) {
+        return new ControllerConfigReader(file, root, clock).read();
+    }
 
     private ControllerConfig read() {
         ConfigFiles.requireVersion(root, file);
         Section identitySection = root.requiredSection("identity");
-        IdentityConfig config = Identities.read(identitySection);
+        IdentityConfig config = IdentitySection.read(identitySection);
         if (config.serverCert() == null && config.serverKey() == null) {
             config = config.withClientCertAsServerCert();
         }
-        Identity identity = Identities.load(config, "identity");
+        Identity identity = IdentitySection.load(config, "identity");
         Supplier<Identity> reloading = ReloadingIdentity.start(config, clock);
 
         Path dataDir = dataDir();
@@ -170,7 +171,7 @@ return new ControllerConfigReader(file, root, clock).read();
         if (!certificates.isEmpty() && certificates.stream().noneMatch(one -> one.coversHost(host))) {
             warnings.add(file + ": edge.api.address: '" + address
                     + "': clients cannot enroll there (expected: a host in the server certificate, one of "
-                    + WebSection.serverHosts(certificates.get(0)) + ")");
+                    + IdentitySection.serverHosts(certificates.get(0)) + ")");
         }
     }
 
@@ -233,7 +234,7 @@ return new ControllerConfigReader(file, root, clock).read();
         List<X509Certificate> chain = certificates(signing, "cert");
         IdentityConfig config = new IdentityConfig(
                 signing.requiredText("cert"), signing.requiredText("key"), null, null, null, List.of());
-        Identity signer = Identities.load(config, signing.at("cert"));
+        Identity signer = IdentitySection.load(config, signing.at("cert"));
         Set<X509Certificate> bundle = new LinkedHashSet<>(
                 authorities("identity.ca", identity.anchors().certificates()));
         bundle.addAll(authorities(signing.at("cert"), chain));
@@ -326,7 +327,7 @@ return new ControllerConfigReader(file, root, clock).read();
         String ofClients = TransportAddress.parse("tls:" + apiAddress).host();
         return Stream.concat(
                         Stream.of(ofClients).filter(identity::coversHost),
-                        WebSection.serverHosts(identity).stream().filter(host -> !host.contains("*")))
+                        IdentitySection.serverHosts(identity).stream().filter(host -> !host.contains("*")))
                 .min(Comparator.comparing(LOCAL.asMatchPredicate()::test))
                 .orElse("localhost");
     }
@@ -345,7 +346,7 @@ return new ControllerConfigReader(file, root, clock).read();
         }
         if (advertised.isPresent() && !identity.coversHost(advertise.host())) {
             throw new ConfigException("ctrl.options.advertiseAddress: '" + advertise
-                    + "' (expected: a host in the server certificate, one of " + WebSection.serverHosts(identity)
+                    + "' (expected: a host in the server certificate, one of " + IdentitySection.serverHosts(identity)
                     + ")");
         }
         Optional<TransportAddress> moved = options.flatMap(o -> o.address("newListener"));
@@ -353,7 +354,7 @@ return new ControllerConfigReader(file, root, clock).read();
             // Earlier releases ignored this key, so it must not stop a controller.
             warnings.add(file + ": ctrl.options.newListener: '" + moved.get()
                     + "' has no effect (expected: a host in the server certificate, one of "
-                    + WebSection.serverHosts(identity) + ")");
+                    + IdentitySection.serverHosts(identity) + ")");
             moved = Optional.empty();
         }
         return new ControllerSettings.Control(bind.host(), bind.port(), advertise, moved);

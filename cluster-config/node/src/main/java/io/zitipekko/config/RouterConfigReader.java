@@ -6,13 +6,13 @@ import io.zitipekko.config.section.ChannelSection;
 import io.zitipekko.config.section.FixedLimits;
 import io.zitipekko.config.section.FleetSection;
 import io.zitipekko.config.section.HealthChecksSection;
+import io.zitipekko.config.section.IdentitySection;
 import io.zitipekko.config.section.LinkSection;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.config.section.TunnelSection;
 import io.zitipekko.config.section.WebSection;
 import io.zitipekko.config.section.WebSocketSection;
 import io.zitipekko.config.section.XgressSection;
-import io.zitipekko.node.ProductVersion;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.HttpProxy;
@@ -21,6 +21,7 @@ import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.version.ProductVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -83,14 +84,14 @@ public final class RouterConfigReader {
     private static RouterSettings readForRun(
             Path file, Function<String, String> environment, List<String> warnings, Clock clock) {
         return YamlFile.read(file, environment, root -> readForRun(file, root, warnings, clock));
-}
+    }
 
-static RouterSettings readForRun(Path file, Section root, List<String> warnings, Clock clock) {
-            RouterConfigReader reader = new RouterConfigReader(file, root);
-            RouterSettings settings = reader.settings(clock);
-            reader.warnings.addAll(ConfigFiles.withoutEffect(reader.root, file));
-            warnings.addAll(reader.warnings);
-            return settings;
+    static RouterSettings readForRun(Path file, Section root, List<String> warnings, Clock clock) {
+        RouterConfigReader reader = new RouterConfigReader(file, root);
+        RouterSettings settings = reader.settings(clock);
+        reader.warnings.addAll(ConfigFiles.withoutEffect(reader.root, file));
+        warnings.addAll(reader.warnings);
+        return settings;
     }
 
     private RouterConfig basics(Predicate<Path> writable) {
@@ -102,7 +103,7 @@ static RouterSettings readForRun(Path file, Section root, List<String> warnings,
                 : ctrl.texts("endpoints").stream()
                         .map(text -> endpoint(ctrl, text))
                         .toList();
-        IdentityConfig identity = Identities.read(root.requiredSection("identity"));
+        IdentityConfig identity = IdentitySection.read(root.requiredSection("identity"));
         Path endpointsFile = ctrl.text("endpointsFile")
                 .map(Path::of)
                 .orElseGet(() -> EndpointsFile.defaultFor(file, identity.cert(), writable));
@@ -134,11 +135,11 @@ static RouterSettings readForRun(Path file, Section root, List<String> warnings,
         RouterConfig basics = basics(Files::isWritable);
         IdentityConfig config = basics.identity();
         String certificate = config.serverCert();
-        if (certificate == null || Identities.isMissingFile(certificate)) {
+        if (certificate == null || IdentitySection.isMissingFile(certificate)) {
             throw new ConfigException("identity.server_cert is missing: enroll the router first with '"
                     + ProgramName.typed() + " router enroll " + file + " --jwt FILE'");
         }
-        Identity identity = Identities.load(config, "identity");
+        Identity identity = IdentitySection.load(config, "identity");
         Section ctrl = root.requiredSection("ctrl");
         ctrl.tolerate("endpoint", "endpoints", "endpointsFile");
         ctrl.ignore("dataDir");
@@ -291,7 +292,7 @@ static RouterSettings readForRun(Path file, Section root, List<String> warnings,
         TransportAddress advertise = options.parsed(
                         "advertise", "host:port", t -> TransportAddress.parse(bind.type() + ":" + t))
                 .orElseThrow(() -> options.missing("advertise"));
-        Identities.requireCovered(
+        IdentitySection.requireCovered(
                 browsers.map(access -> access.identity().get()).orElse(identity),
                 advertise.host(),
                 options.at("advertise"));

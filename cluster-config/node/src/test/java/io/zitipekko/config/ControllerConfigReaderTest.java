@@ -653,27 +653,35 @@ final class ControllerConfigReaderTest {
     }
 
     @Test
-void theFormerNamesOfRenamedKeysStillWork() throws IOException {
-ControllerConfig file = read(withPekko("{host: c1, port: 1, others: ['tls:c2:1280']}") + "\nfleet: {host: c1, port: 2, mostRouters: 7}");
+    void theFormerNamesOfRenamedKeysStillWork() throws IOException {
+        ControllerConfig file = read(withPekko("{host: c1, port: 1, others: ['tls:c2:1280']}")
+                + "\nfleet: {host: c1, port: 2, mostRouters: 7}");
 
-assertThat(file.cluster().others()).containsExactly(TransportAddress.tls("c2", 1280));
-assertThat(file.settings().fleet().orElseThrow().mostRouters()).isEqualTo(7);
-assertThat(file.warnings()).noneMatch(warning -> warning.contains("pekko.others") || warning.contains("mostRouters"));
-refused(FULL + "\nfleet: {host: c1, port: 2, mostRouters: 0}", "fleet.mostRouters: '0'");
-}
+        assertThat(file.cluster().others()).containsExactly(TransportAddress.tls("c2", 1280));
+        assertThat(file.settings().fleet().orElseThrow().mostRouters()).isEqualTo(7);
+        assertThat(file.warnings())
+                .noneMatch(warning -> warning.contains("pekko.others") || warning.contains("mostRouters"));
+        refused(FULL + "\nfleet: {host: c1, port: 2, mostRouters: 0}", "fleet.mostRouters: '0'");
+    }
 
-@Test
-void bothNamesOfARenamedKeyMustHaveTheSameValue() throws IOException {
-ControllerConfig file = read(FULL + "\nfleet: {host: c1, port: 2, mostRouters: 7, maxRouters: 7}");
+    @Test
+    void bothNamesOfARenamedKeyMustHaveTheSameValue() throws IOException {
+        ControllerConfig file = read(FULL + "\nfleet: {host: c1, port: 2, mostRouters: 7, maxRouters: 7}");
 
-assertThat(file.settings().fleet().orElseThrow().mostRouters()).isEqualTo(7);
-assertThat(file.warnings()).noneMatch(warning -> warning.contains("fleet."));
-refused(FULL + "\nfleet: {host: c1, port: 2, mostRouters: 7, maxRouters: 8}", "fleet.maxRouters", "fleet.mostRouters");
-refused(withPekko("{host: c1, port: 1, others: ['tls:c2:1280'], peers: ['tls:c3:1280']}"), "cluster.pekko.peers", "cluster.pekko.others");
-}
+        assertThat(file.settings().fleet().orElseThrow().mostRouters()).isEqualTo(7);
+        assertThat(file.warnings()).noneMatch(warning -> warning.contains("fleet."));
+        refused(
+                FULL + "\nfleet: {host: c1, port: 2, mostRouters: 7, maxRouters: 8}",
+                "fleet.maxRouters",
+                "fleet.mostRouters");
+        refused(
+                withPekko("{host: c1, port: 1, others: ['tls:c2:1280'], peers: ['tls:c3:1280']}"),
+                "cluster.pekko.peers",
+                "cluster.pekko.others");
+    }
 
-@Test
-void anIpv6AddressForOtherControllersStandsInBracketsBeforeItsPort() throws IOException {
+    @Test
+    void anIpv6AddressForOtherControllersStandsInBracketsBeforeItsPort() throws IOException {
         ControllerConfig.Cluster cluster =
                 read(withPekko("{host: '::1', port: 6264}")).cluster();
 

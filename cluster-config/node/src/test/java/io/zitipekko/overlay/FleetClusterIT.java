@@ -42,9 +42,7 @@ final class FleetClusterIT {
         fleetPorts = port + ROUTERS + 1;
         NetworkHome home = new NetworkHome(folder.resolve("network"), port, ROUTERS);
         home.prepare();
-        append(
-                home.controllerFile(),
-                "fleet: {host: 127.0.0.1, port: " + fleetPorts + ", maxRouters: " + ROOM + "}\n");
+        append(home.controllerFile(), "fleet: {host: 127.0.0.1, port: " + fleetPorts + ", maxRouters: " + ROOM + "}\n");
         for (int i = 0; i < ROUTERS; i++) {
             Path file = home.routerFile(i);
             Files.writeString(file, Files.readString(file).replaceFirst("(?m)^ctrl:", "ctrl:\n  join: cluster"));

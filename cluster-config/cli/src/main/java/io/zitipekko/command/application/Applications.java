@@ -41,7 +41,8 @@ record Applications(ActorSystem<Void> system, ZitiContext ziti) {
         SSLContext tls = SslContexts.anonymousClient(file.trust());
         Optional<Credentials> credentials = proof.credentials(hasCertificate, url, tls);
         if (credentials.isEmpty() && !hasCertificate) {
-            throw new CommandFailure("-i " + identity + " has no certificate: log in with -u USER, -e TOKEN.jwt, --browser or --device");
+            throw new CommandFailure(
+                    "-i " + identity + " has no certificate: log in with -u USER, -e TOKEN.jwt, --browser or --device");
         }
         ZitiOptions options = ZitiOptions.DEFAULTS.withLogin(proof.login(url, tls));
         ActorSystem<Void> system = TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));

@@ -23,10 +23,9 @@ import picocli.CommandLine.Parameters;
 /** {@code enroll TOKEN.jwt} and {@code edge enroll}: exchanges an enrollment token for an identity file. The token names the method. */
 @Command(
         name = "enroll",
-        description =
-                "Enroll an identity and write its identity file. Some tokens need more options: -u for a"
-+ " password (updb); -c and -k for a third-party CA certificate; -e, --browser or --device"
-+ " for a network JWT ('edge list network-jwts').")
+        description = "Enroll an identity and write its identity file. Some tokens need more options: -u for a"
+                + " password (updb); -c and -k for a third-party CA certificate; -e, --browser or --device"
+                + " for a network JWT ('edge list network-jwts').")
 public final class EnrollCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "TOKEN.jwt", description = "Enrollment token file.")
     Path token = Path.of("");
@@ -61,9 +60,8 @@ public final class EnrollCommand implements Runnable {
 
     @Option(
             names = "--no-cert",
-            description =
-                    "With -e, --browser or --device: do not request a certificate. Every login then needs an"
-+ " external JWT.")
+            description = "With -e, --browser or --device: do not request a certificate. Every login then needs an"
+                    + " external JWT.")
     boolean withoutCertificate;
 
     @Option(names = "--rm", description = "Delete the token file after enrollment.")
@@ -82,8 +80,8 @@ public final class EnrollCommand implements Runnable {
                 ? source.resolveSibling(source.getFileName().toString().replaceFirst("\\.jwt$", "") + ".json")
                 : out;
         if (Files.exists(file) && !WholeFile.isDevice(file)) {
-            throw new CommandFailure(
-                    file + " already exists: choose another file with -o. Delete it only if its key is no longer needed");
+            throw new CommandFailure(file
+                    + " already exists: choose another file with -o. Delete it only if its key is no longer needed");
         }
         String text = TokenFile.read(source);
         // The token works only once, so check first that the result can be saved.
@@ -122,8 +120,7 @@ public final class EnrollCommand implements Runnable {
 
     private ZitiIdentityFile withExternalToken(String text) {
         if (!proof.hasToken()) {
-            throw new CommandFailure(
-                    "this token also needs an external JWT: add -e FILE, --browser or --device");
+            throw new CommandFailure("this token also needs an external JWT: add -e FILE, --browser or --device");
         }
         ZitiIdentityFile controller = Enrollment.controller(text);
         String url =

@@ -1,19 +1,16 @@
 package io.zitipekko.command.application;
 
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.ServiceBinding;
 import io.zitipekko.transport.address.TransportAddress;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code host SERVICE HOST:PORT}: connects each client of a service to a TCP server. */
@@ -26,8 +23,6 @@ public final class HostCommand implements Callable<Integer> {
 
     @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Server address, e.g. localhost:80.")
     String address = "";
-
-    
 
     @Mixin
     IdentityOptions identity = new IdentityOptions();

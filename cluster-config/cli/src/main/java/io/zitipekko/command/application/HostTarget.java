@@ -68,8 +68,7 @@ record HostTarget(ActorSystem<?> system, TransportAddress address) {
         FAILURES.tell(
                 client.service(),
                 reason,
-                more -> LOG.warn(
-                        "{}: connection from {} failed: {}{}", client.service(), name(client), reason, more));
+                more -> LOG.warn("{}: connection from {} failed: {}{}", client.service(), name(client), reason, more));
         client.refuse(reason);
     }
 

@@ -1,10 +1,8 @@
 package io.zitipekko.command.application;
 
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.transport.eventloop.KeepAlive;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +25,6 @@ public final class ProxyCommand implements Callable<Integer> {
             paramLabel = "SERVICE:PORT",
             description = "Service to dial, and the local port to listen on.")
     List<String> services = List.of();
-
-    
 
     @Mixin
     IdentityOptions identity = new IdentityOptions();

@@ -91,7 +91,7 @@ public final class AgentCommand {
     @Command(
             name = "add",
             description = "Add a controller to the cluster. On an empty controller: join the cluster of the"
-+ " controller at ADDRESS.")
+                    + " controller at ADDRESS.")
     static final class Add extends Call {
         @Parameters(
                 paramLabel = "ADDRESS",

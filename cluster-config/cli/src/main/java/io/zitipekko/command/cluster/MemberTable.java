@@ -1,24 +1,31 @@
 package io.zitipekko.command.cluster;
 
-import io.zitipekko.command.Table;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Table;
 import java.io.PrintStream;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Prints the controllers of a network, with OpenZiti's columns, the number of the newest change that each one has, the
  * checksum of all changes up to there, and its problem. The API tells neither number nor checksum.
  */
 final class MemberTable {
-    
 
     private MemberTable() {}
 
     /** @param members a list with the fields of OpenZiti's {@code list-members} */
     static void print(JsonNode members, PrintStream out) {
-        Table table = new Table("ID", "ADDRESS", "VOTER", "LEADER", "VERSION", "CONNECTED", "PREFERRED LEADER", "CHANGE", "CHECKSUM", "NOTE");
-members.forEach(member -> table.add(
+        Table table = new Table(
+                "ID",
+                "ADDRESS",
+                "VOTER",
+                "LEADER",
+                "VERSION",
+                "CONNECTED",
+                "PREFERRED LEADER",
+                "CHANGE",
+                "CHECKSUM",
+                "NOTE");
+        members.forEach(member -> table.add(
                 member.path("id").asText(),
                 member.path("address").asText(),
                 member.path("voter").asText(),
@@ -31,6 +38,6 @@ members.forEach(member -> table.add(
                 member.path("index").asText("-"),
                 member.path("checksum").asText("-"),
                 member.path("note").asText("")));
-table.print(out);
+        table.print(out);
     }
 }

@@ -1,12 +1,11 @@
 package io.zitipekko.command.cluster;
 
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -81,13 +81,13 @@ public final class OpsCommand {
     @Command(name = "list-members", aliases = "list", description = "List the cluster members.")
     static final class ListMembers implements Runnable {
         @Mixin
-JsonOutput json = new JsonOutput();
+        JsonOutput json = new JsonOutput();
 
         @Override
         public void run() {
             JsonNode members = send("GET", "list-members", null);
             if (json.isRequested()) {
-json.printData(members);
+                json.printData(members);
             } else {
                 MemberTable.print(members, System.out);
             }
@@ -111,9 +111,8 @@ json.printData(members);
 
     @Command(
             name = "recover",
-            description =
-                    "Recover from permanent loss of quorum: make this stopped controller the only cluster"
-+ " member. Changes that it has not received are lost.")
+            description = "Recover from permanent loss of quorum: make this stopped controller the only cluster"
+                    + " member. Changes that it has not received are lost.")
     static final class Recover implements Runnable {
         @Parameters(paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");
@@ -127,16 +126,15 @@ json.printData(members);
         public void run() {
             ControllerConfig config = ControllerConfigReader.read(file);
             SoleMember.End end = ClusterRecovery.end(config);
-            System.out.println(
-                    "last Raft entry: term " + end.election() + ", index " + end.change()
-                            + ", " + end.writtenAt().truncatedTo(ChronoUnit.SECONDS)
-                            + ". If several controllers survived, recover the one with the highest term, then the highest"
-+ " index");
+            System.out.println("last Raft entry: term " + end.election() + ", index " + end.change()
+                    + ", " + end.writtenAt().truncatedTo(ChronoUnit.SECONDS)
+                    + ". If several controllers survived, recover the one with the highest term, then the highest"
+                    + " index");
             System.err.println(
                     "WARNING: this is a last resort. If you can restart a majority of the controllers, do that"
-+ " instead.\nAfter recovery, never start the other controllers with their current data: they"
-+ " would form a second cluster with the same name. Empty their data folders, then add them"
-+ " again.");
+                            + " instead.\nAfter recovery, never start the other controllers with their current data: they"
+                            + " would form a second cluster with the same name. Empty their data folders, then add them"
+                            + " again.");
             if (!yes) {
                 Console console = System.console();
                 String answer = console == null ? null : console.readLine("Continue? Type 'yes': ");
@@ -145,8 +143,7 @@ json.printData(members);
                 }
             }
             ClusterRecovery.run(config);
-            System.out.println(
-                    "this controller is now the only cluster member: start it, then add the others again");
+            System.out.println("this controller is now the only cluster member: start it, then add the others again");
         }
     }
 }

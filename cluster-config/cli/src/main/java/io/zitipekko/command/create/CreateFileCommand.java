@@ -56,29 +56,31 @@ public final class CreateFileCommand {
         }
     }
 
-    @Command(name = "controller", description = "Generate a controller config file that uses the certificates from 'pki create'.")
+    @Command(
+            name = "controller",
+            description = "Generate a controller config file that uses the certificates from 'pki create'.")
     static final class Controller implements Runnable {
         @Option(
                 names = "--address",
                 paramLabel = "HOST:PORT",
-                description =
-                        "Address to advertise to routers, SDKs and administrators. The host must be a SAN of the"
-+ " controller's certificate (default: ${DEFAULT-VALUE}).")
+                description = "Address to advertise to routers, SDKs and administrators. The host must be a SAN of the"
+                        + " controller's certificate (default: ${DEFAULT-VALUE}).")
         String address = "localhost:1280";
 
         @Option(
                 names = "--cluster-address",
                 paramLabel = "HOST:PORT",
-                description = "Address for Raft traffic in an HA cluster. Needs its own port (default: none, a standalone"
-+ " controller).")
+                description =
+                        "Address for Raft traffic in an HA cluster. Needs its own port (default: none, a standalone"
+                                + " controller).")
         String others = "";
 
-        @Option(names = "--name", description = "Common name of the controller's certificate (default: ${DEFAULT-VALUE}).")
+        @Option(
+                names = "--name",
+                description = "Common name of the controller's certificate (default: ${DEFAULT-VALUE}).")
         String name = "ctrl1";
 
-        @Option(
-                names = "--pki-root",
-                description = "PKI folder, as given to 'pki create' (default: ${DEFAULT-VALUE}).")
+        @Option(names = "--pki-root", description = "PKI folder, as given to 'pki create' (default: ${DEFAULT-VALUE}).")
         Path pki = Path.of("pki");
 
         @Mixin
@@ -113,7 +115,8 @@ public final class CreateFileCommand {
 
         @Option(
                 names = "--tunneler",
-                description = "Add a tunneler that hosts services. The router must allow it: see 'edge create edge-router -t'.")
+                description =
+                        "Add a tunneler that hosts services. The router must allow it: see 'edge create edge-router -t'.")
         boolean tunneler;
 
         @Mixin

@@ -12,7 +12,7 @@ record AuthenticatorSetup(NewAuthenticator authenticator) {
 
     String text() {
         return "This login requires MFA. Scan the QR code with an authenticator app, or enter the secret"
-+ " shown below it:\n"
+                + " shown below it:\n"
                 + picture() + authenticator.provisioningUrl()
                 + "\nSave these recovery codes. Each works once, in place of a TOTP code:\n  "
                 + String.join(" ", authenticator.recoveryCodes());

@@ -58,14 +58,11 @@ record BrowserLogin(int port, Consumer<URI> browser) {
             CodeVerifier verifier = new CodeVerifier();
             AuthenticationRequest.Builder request = new AuthenticationRequest.Builder(
                             ResponseType.CODE, provider.scope(), provider.client(), redirect)
-                    .endpointURI(
-                            provider.metadata()
-                                    .address("authorization_endpoint")
-                                    .orElseThrow(
-                                            () -> new CommandFailure(
-                                                    "signer '" + provider.name()
-                                                            + "': the identity provider has no authorization_endpoint: use --device, or pass a JWT with"
-+ " -e FILE")))
+                    .endpointURI(provider.metadata()
+                            .address("authorization_endpoint")
+                            .orElseThrow(() -> new CommandFailure("signer '" + provider.name()
+                                    + "': the identity provider has no authorization_endpoint: use --device, or pass a JWT with"
+                                    + " -e FILE")))
                     .state(state)
                     .codeChallenge(verifier, CodeChallengeMethod.S256);
             provider.requestedAudience().ifPresent(audience -> request.customParameter("audience", audience));
@@ -75,8 +72,7 @@ record BrowserLogin(int port, Consumer<URI> browser) {
         } catch (IOException e) {
             throw provider.noToken(Explanation.of(e));
         } catch (TimeoutException e) {
-            throw new CommandFailure(
-                    "browser login timed out after " + PATIENCE.toMinutes() + " minutes", e);
+            throw new CommandFailure("browser login timed out after " + PATIENCE.toMinutes() + " minutes", e);
         } catch (ExecutionException e) {
             throw new IllegalStateException("the wait for an answer never fails", e);
         } catch (InterruptedException e) {
@@ -118,7 +114,8 @@ record BrowserLogin(int port, Consumer<URI> browser) {
         try {
             AuthorizationResponse response = AuthorizationResponse.parse(answer);
             if (!state.equals(response.getState())) {
-                throw new CommandFailure("the browser's redirect belongs to a different login (state mismatch): try again");
+                throw new CommandFailure(
+                        "the browser's redirect belongs to a different login (state mismatch): try again");
             }
             if (!response.indicatesSuccess()) {
                 throw new CommandFailure("the identity provider refused the login: "

@@ -48,9 +48,7 @@ public final class CredentialOptions {
     @Option(names = "--browser", description = "Log in to an identity provider in a browser.")
     boolean browser;
 
-    @Option(
-            names = "--device",
-            description = "Log in to an identity provider with a device code, on another device.")
+    @Option(names = "--device", description = "Log in to an identity provider with a device code, on another device.")
     boolean device;
 
     @Option(
@@ -136,7 +134,7 @@ public final class CredentialOptions {
         throw new CommandFailure(
                 names.isEmpty()
                         ? "the network has no enabled external JWT signer: an administrator can add one with 'edge"
-+ " create ext-jwt-signer', or enable one with 'edge update ext-jwt-signer NAME --enabled'"
+                                + " create ext-jwt-signer', or enable one with 'edge update ext-jwt-signer NAME --enabled'"
                         : (wanted.isEmpty()
                                         ? "the network has several external JWT signers"
                                         : "unknown signer '" + wanted + "'")

@@ -80,7 +80,7 @@ final class DeviceLogin {
                 .address("device_authorization_endpoint")
                 .orElseThrow(() -> new CommandFailure("signer '" + provider.name()
                         + "': the identity provider does not support the device flow: use --browser, or pass a JWT"
-+ " with -e FILE"));
+                        + " with -e FILE"));
         DeviceAuthorizationRequest.Builder request = new DeviceAuthorizationRequest.Builder(provider.client())
                 .scope(provider.scope())
                 .endpointURI(endpoint)

@@ -45,7 +45,8 @@ record ExternalProvider(
         if (client.isEmpty() || !url.startsWith("https://")) {
             throw new CommandFailure("signer '" + name
                     + "' has no https auth URL or no client id: an administrator can set them with 'edge update"
-+ " ext-jwt-signer " + name + " --external-auth-url URL --client-id ID'; until then, pass a JWT with -e FILE");
+                    + " ext-jwt-signer " + name
+                    + " --external-auth-url URL --client-id ID'; until then, pass a JWT with -e FILE");
         }
         Set<String> scopes = new LinkedHashSet<>(Set.of("openid"));
         signer.path("scopes").forEach(scope -> scopes.add(scope.asText()));
@@ -67,12 +68,11 @@ record ExternalProvider(
             if (document.address("token_endpoint").isEmpty()) {
                 throw new CommandFailure(uri
                         + " is not an OIDC discovery document: an administrator must fix the signer's"
-+ " --external-auth-url (status " + document.status() + ", no token_endpoint)");
+                        + " --external-auth-url (status " + document.status() + ", no token_endpoint)");
             }
             return document;
         } catch (IOException e) {
-            throw new CommandFailure(
-                    "OIDC discovery failed at " + uri + ": " + SystemRoots.explained(e), e);
+            throw new CommandFailure("OIDC discovery failed at " + uri + ": " + SystemRoots.explained(e), e);
         }
     }
 
@@ -107,7 +107,7 @@ record ExternalProvider(
         if (!new SessionToken(token).isAccessToken()) {
             throw new CommandFailure("signer '" + name
                     + "': the access token is not a JWT, so the controller cannot verify it: an administrator"
-+ " must run 'edge update ext-jwt-signer " + name + " --target-token ID'");
+                    + " must run 'edge update ext-jwt-signer " + name + " --target-token ID'");
         }
         List<String> audiences = SessionToken.audiences(token);
         if (!audience.isEmpty() && !audiences.contains(audience)) {

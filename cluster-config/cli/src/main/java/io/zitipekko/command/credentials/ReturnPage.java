@@ -19,8 +19,8 @@ final class ReturnPage {
 
     private static final String DONE =
             page("Return to your terminal", "The login continues there. You can close this page.");
-    private static final String REFUSED = page(
-            "The identity provider refused the login", "Your terminal shows the reason. You can close this page.");
+    private static final String REFUSED =
+            page("The identity provider refused the login", "Your terminal shows the reason. You can close this page.");
 
     private ReturnPage() {}
 

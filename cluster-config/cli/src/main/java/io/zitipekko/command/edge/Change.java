@@ -1,15 +1,13 @@
 package io.zitipekko.command.edge;
 
-import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
-import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,7 +25,7 @@ public abstract class Change implements Runnable {
     String newName = "";
 
     @Mixin
-JsonOutput json = new JsonOutput();
+    JsonOutput json = new JsonOutput();
 
     @Mixin
     Creation.Tags tags = new Creation.Tags();
@@ -71,8 +69,7 @@ JsonOutput json = new JsonOutput();
 
     /** Tells the user about the change. */
     protected void report(JsonNode answer, String collection) {
-        System.out.println(json.isRequested() ? answer.toPrettyString() : "changed " + Creation.one(collection) + " " + entity);
+        System.out.println(
+                json.isRequested() ? answer.toPrettyString() : "changed " + Creation.one(collection) + " " + entity);
     }
-
-    
 }

@@ -1,11 +1,9 @@
 package io.zitipekko.command.edge;
 
-import io.zitipekko.command.JwtOutput;
-import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.DurationOption;
-import io.zitipekko.command.SwitchOption;
+import io.zitipekko.command.JwtOutput;
+import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.access.AuthPolicyCommands;
 import io.zitipekko.command.edge.access.AuthenticatorCommands;
 import io.zitipekko.command.edge.access.CaCommands;
@@ -15,9 +13,6 @@ import io.zitipekko.command.edge.access.RevocationCommands;
 import io.zitipekko.command.edge.access.SignerCommands;
 import io.zitipekko.management.ManagementClient;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -69,20 +64,16 @@ final class CreateCommand {
         boolean tunneler;
 
         @Mixin
-RouterFields fields = new RouterFields();
-
-        
-
-        
+        RouterFields fields = new RouterFields();
 
         @Mixin
-AppData appData = new AppData();
+        AppData appData = new AppData();
 
         @Override
         public void run() {
             prepare(jwt);
             ObjectNode body = JSON.createObjectNode().put("name", named.name).put("isTunnelerEnabled", tunneler);
-fields.addTo(body);
+            fields.addTo(body);
             body.set("roleAttributes", texts(attributes.orEmpty()));
             appData.addTo(body);
             String id = create("edge-routers", body);
@@ -92,7 +83,8 @@ fields.addTo(body);
 
     @Command(
             name = "transit-router",
-            description = "Create a transit router, which accepts no SDK connections, and its one-time enrollment token.")
+            description =
+                    "Create a transit router, which accepts no SDK connections, and its one-time enrollment token.")
     static final class TransitRouter extends Creation.Tagged {
         @Mixin
         Named named = new Named();
@@ -101,17 +93,13 @@ fields.addTo(body);
         JwtOutput jwt = new JwtOutput();
 
         @Mixin
-RouterFields fields = new RouterFields();
-
-        
-
-        
+        RouterFields fields = new RouterFields();
 
         @Override
         public void run() {
             prepare(jwt);
             ObjectNode body = JSON.createObjectNode().put("name", named.name);
-String id = create("transit-routers", fields.addTo(body).body());
+            String id = create("transit-routers", fields.addTo(body).body());
             jwt.write(
                     client().get("transit-routers/" + id).path("enrollmentJwt").asText(), this::say);
         }
@@ -123,12 +111,15 @@ String id = create("transit-routers", fields.addTo(body).body());
         Named named = new Named();
 
         @Mixin
-ServiceFields fields = new ServiceFields();
+        ServiceFields fields = new ServiceFields();
 
-@Override
-public void run() {
-ObjectNode body = JSON.createObjectNode().put("name", named.name).put("encryptionRequired", true).put("terminatorStrategy", "smartrouting");
-create("services", fields.addTo(body, client()));
+        @Override
+        public void run() {
+            ObjectNode body = JSON.createObjectNode()
+                    .put("name", named.name)
+                    .put("encryptionRequired", true)
+                    .put("terminatorStrategy", "smartrouting");
+            create("services", fields.addTo(body, client()));
         }
     }
 
@@ -191,7 +182,9 @@ create("services", fields.addTo(body, client()));
         }
     }
 
-    @Command(name = "terminator", description = "Create a terminator, which connects a service to a server through a router.")
+    @Command(
+            name = "terminator",
+            description = "Create a terminator, which connects a service to a server through a router.")
     static final class Terminator extends Creation.Tagged {
         @Parameters(index = "0", paramLabel = "SERVICE", description = "Name or id of the service.")
         String service = "";
@@ -203,16 +196,12 @@ create("services", fields.addTo(body, client()));
         String address = "";
 
         @Mixin
-TerminatorFields fields = new TerminatorFields();
+        TerminatorFields fields = new TerminatorFields();
 
         @Option(
                 names = "--identity",
                 description = "Instance id of the terminator, so that clients can dial it by name.")
         String identity = "";
-
-        
-
-        
 
         @Override
         public void run() {
@@ -220,8 +209,9 @@ TerminatorFields fields = new TerminatorFields();
             ObjectNode body = JSON.createObjectNode()
                     .put("service", client.resolve("services", service))
                     .put("router", client.resolveRouter(router))
-                    .put("binding", "transport").put("address", address);
-fields.addTo(body);
+                    .put("binding", "transport")
+                    .put("address", address);
+            fields.addTo(body);
             if (!identity.isEmpty()) {
                 body.put("identity", identity);
             }

@@ -1,11 +1,10 @@
 package io.zitipekko.command.edge;
 
-import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JwtOutput;
 import io.zitipekko.management.ManagementClient;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,8 +24,6 @@ final class CreateIdentity extends Creation.Tagged {
     @Nullable
     String second;
 
-    
-
     @Mixin
     JwtOutput jwt = new JwtOutput();
 
@@ -41,16 +38,6 @@ final class CreateIdentity extends Creation.Tagged {
             description = "Enroll with this username and a password instead of a certificate.")
     String user = "";
 
-    
-
-    
-
-    
-
-    
-
-    
-
     @Mixin
     IdentityFields fields = new IdentityFields();
 
@@ -62,14 +49,14 @@ final class CreateIdentity extends Creation.Tagged {
         String method = user.isBlank() ? "ott" : "updb";
         ObjectNode body =
                 JSON.createObjectNode().put("name", name).put("type", "Default").put("isAdmin", admin);
-        
+
         if (user.isBlank()) {
             body.putObject("enrollment").put(method, true);
         } else {
             body.putObject("enrollment").put(method, user.strip());
         }
         fields.ignoreEmpty();
-String id = create("identities", fields.addTo(body, client));
+        String id = create("identities", fields.addTo(body, client));
         JsonNode enrollment = client.get("identities/" + id).path("enrollment");
         jwt.write(enrollment.path(method).path("jwt").asText(), this::say);
     }
@@ -84,6 +71,4 @@ String id = create("identities", fields.addTo(body, client));
         }
         return second;
     }
-
-    
 }

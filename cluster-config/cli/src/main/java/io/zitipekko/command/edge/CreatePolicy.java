@@ -2,7 +2,6 @@ package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.management.ManagementClient;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,18 +16,21 @@ abstract class CreatePolicy extends Creation.Tagged {
             names = {"-s", "--semantic"},
             converter = Choice.Semantic.class,
             description = "AnyOf (the default) matches entities with any of the role attributes, AllOf those with all"
-+ " of them.")
+                    + " of them.")
     String semantic = "AnyOf";
 
     void createPolicy(String collection, ObjectNode body, PolicyRoles... roles) {
-ManagementClient client = client();
-for (PolicyRoles each : roles) {
-each.addToNew(body, client);
-}
-create(collection, body.put("name", named.name).put("semantic", semantic));
-}
+        ManagementClient client = client();
+        for (PolicyRoles each : roles) {
+            each.addToNew(body, client);
+        }
+        create(collection, body.put("name", named.name).put("semantic", semantic));
+    }
 
-    @Command(name = "service-policy", aliases = "sp", description = "Create a service policy, which lets identities dial or bind services.")
+    @Command(
+            name = "service-policy",
+            aliases = "sp",
+            description = "Create a service policy, which lets identities dial or bind services.")
     static final class OfServices extends CreatePolicy {
         @Parameters(
                 index = "1",
@@ -38,13 +40,13 @@ create(collection, body.put("name", named.name).put("semantic", semantic));
         String type = "";
 
         @Mixin
-PolicyRoles.Identities identities = new PolicyRoles.Identities();
+        PolicyRoles.Identities identities = new PolicyRoles.Identities();
 
         @Mixin
-PolicyRoles.Services services = new PolicyRoles.Services();
+        PolicyRoles.Services services = new PolicyRoles.Services();
 
         @Mixin
-PolicyRoles.PostureChecks checks = new PolicyRoles.PostureChecks();
+        PolicyRoles.PostureChecks checks = new PolicyRoles.PostureChecks();
 
         @Override
         public void run() {
@@ -52,13 +54,16 @@ PolicyRoles.PostureChecks checks = new PolicyRoles.PostureChecks();
         }
     }
 
-    @Command(name = "edge-router-policy", aliases = "erp", description = "Create an edge router policy, which lets identities connect to edge routers.")
+    @Command(
+            name = "edge-router-policy",
+            aliases = "erp",
+            description = "Create an edge router policy, which lets identities connect to edge routers.")
     static final class OfEdgeRouters extends CreatePolicy {
         @Mixin
-PolicyRoles.Identities identities = new PolicyRoles.Identities();
+        PolicyRoles.Identities identities = new PolicyRoles.Identities();
 
         @Mixin
-PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
+        PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
 
         @Override
         public void run() {
@@ -72,10 +77,10 @@ PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
             description = "Create a service edge router policy, which makes services available on edge routers.")
     static final class OfServicesAtEdgeRouters extends CreatePolicy {
         @Mixin
-PolicyRoles.Services services = new PolicyRoles.Services();
+        PolicyRoles.Services services = new PolicyRoles.Services();
 
         @Mixin
-PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
+        PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
 
         @Override
         public void run() {

@@ -1,17 +1,15 @@
 package io.zitipekko.command.edge;
 
-import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.TokenFile;
+import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
-import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
@@ -33,7 +31,7 @@ public abstract class Creation implements Runnable {
     Tags tags = new Tags();
 
     @Mixin
-JsonOutput json = new JsonOutput();
+    JsonOutput json = new JsonOutput();
 
     private PrintStream lines = System.out;
 
@@ -42,8 +40,6 @@ JsonOutput json = new JsonOutput();
         @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new entity.")
         public String name = "";
     }
-
-    
 
     /** Free notes of administrators about an entity. */
     public static final class Tags {
@@ -89,7 +85,10 @@ JsonOutput json = new JsonOutput();
         @Option(names = "--app-data-json", paramLabel = "JSON", description = "Application data as a JSON object.")
         String appDataJson = "";
 
-        @Option(names = "--app-data-json-file", paramLabel = "FILE", description = "Read the application data from a JSON file.")
+        @Option(
+                names = "--app-data-json-file",
+                paramLabel = "FILE",
+                description = "Read the application data from a JSON file.")
         Path appDataFile = Path.of("");
 
         /** Adds the data if the user gave any. */
@@ -105,12 +104,12 @@ JsonOutput json = new JsonOutput();
     }
 
     /** Checks the token's file before the entity is created, and keeps messages out of it. */
-protected void prepare(JwtOutput jwt) {
-jwt.requireWritable();
-lines = jwt.messages();
-}
+    protected void prepare(JwtOutput jwt) {
+        jwt.requireWritable();
+        lines = jwt.messages();
+    }
 
-/** Prints a line for people. Programs that asked for JSON get only JSON on standard output. */
+    /** Prints a line for people. Programs that asked for JSON get only JSON on standard output. */
     protected void say(String line) {
         (json.isRequested() ? System.err : lines).println(line);
     }
@@ -153,7 +152,7 @@ lines = jwt.messages();
         JsonNode made = client().create(collection, body);
         String id = made.path("id").asText();
         if (json.isRequested()) {
-json.printData(made);
+            json.printData(made);
         } else {
             String name = body.path("name").asText("");
             say("created " + one(collection) + (name.isEmpty() ? "" : " " + name) + " with id " + id);
@@ -167,6 +166,4 @@ json.printData(made);
                 ? collection.substring(0, collection.length() - 3) + "y"
                 : collection.substring(0, collection.length() - 1);
     }
-
-    
 }

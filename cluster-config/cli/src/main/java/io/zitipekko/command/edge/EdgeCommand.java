@@ -1,11 +1,10 @@
 package io.zitipekko.command.edge;
 
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.Table;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Table;
 import io.zitipekko.command.application.EnrollCommand;
 import io.zitipekko.command.edge.access.CaCommands;
 import io.zitipekko.command.edge.access.EnrollmentCommands;
@@ -22,6 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -55,7 +55,7 @@ public final class EdgeCommand {
             footer = {
                 "",
                 "The second form lists the entities related to one entity, e.g. 'identity services alice'"
-+ " or 'service terminators web'."
+                        + " or 'service terminators web'."
             })
     static final class ListEntities implements Runnable {
         @Parameters(index = "0", paramLabel = "TYPE", description = "One of " + Collections.LISTED + ".")
@@ -75,7 +75,7 @@ public final class EdgeCommand {
         String ownFilter = "";
 
         @Mixin
-JsonOutput json = new JsonOutput();
+        JsonOutput json = new JsonOutput();
 
         /** Refuses a filter of several words without quotes, which looks like a list of one entity. */
         static void requireList(String filter, String owner, String ownFilter) {
@@ -98,29 +98,30 @@ JsonOutput json = new JsonOutput();
                 System.out.println(answer.toPrettyString());
                 return;
             }
-            
+
             if (answer.path("data").isObject()) {
                 // Such an answer, as that of 'summary', is one object and no list of entities.
                 Table values = new Table("NAME", "VALUE");
                 answer.path("data")
                         .properties()
-                        .forEach(field -> values.add(field.getKey(),
+                        .forEach(field -> values.add(
+                                field.getKey(),
                                 field.getValue().isValueNode()
                                         ? field.getValue().asText()
                                         : field.getValue().toString()));
-values.print(System.out);
+                values.print(System.out);
                 return;
             }
             Table table = new Table("ID", "NAME", "MORE");
             for (JsonNode e : answer.path("data")) {
                 // Lists of role attributes have texts.
                 if (e.isTextual()) {
-table.add("", e.asText(), "");
-} else {
-table.add(e.path("id").asText(), e.path("name").asText(""), summary(e));
-}
-}
-table.print(System.out);
+                    table.add("", e.asText(), "");
+                } else {
+                    table.add(e.path("id").asText(), e.path("name").asText(""), summary(e));
+                }
+            }
+            table.print(System.out);
             JsonNode page = answer.path("meta").path("pagination");
             long shown = answer.path("data").size();
             long offset = page.path("offset").asLong();
@@ -182,8 +183,6 @@ table.print(System.out);
             }
             return String.join(" ", out);
         }
-
-        
     }
 
     @Command(name = "delete", description = "Delete entities by name or id. Names that do not exist are skipped.")
@@ -200,7 +199,7 @@ table.print(System.out);
                 paramLabel = "NAME",
                 description =
                         "Names or ids; or 'where' and a filter, which deletes the first 10 matches unless it sets a"
-+ " 'limit'.")
+                                + " 'limit'.")
         List<String> names = List.of();
 
         @Option(names = "--ignore-missing", description = "Also skip ids that do not exist.")

@@ -1,8 +1,7 @@
 package io.zitipekko.command.edge;
 
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +28,7 @@ final class PolicyAdvisorCommand {
 
     abstract static class Advice implements Runnable {
         @Mixin
-JsonOutput json = new JsonOutput();
+        JsonOutput json = new JsonOutput();
 
         @Option(
                 names = {"-q", "--quiet"},
@@ -59,8 +59,8 @@ JsonOutput json = new JsonOutput();
                         all(login, collection + "/" + one.path("id").asText() + "/" + partners);
                 others.forEach(other -> print(login, collection, one, other));
                 if (others.isEmpty() && !json.isRequested()) {
-                    System.out.println("ERROR: " + one.path("name").asText() + "\n  - no service policy links it to any "
-                            + partners + "\n");
+                    System.out.println("ERROR: " + one.path("name").asText()
+                            + "\n  - no service policy links it to any " + partners + "\n");
                 }
             }
         }
@@ -81,10 +81,10 @@ JsonOutput json = new JsonOutput();
                     .get(IDENTITIES + "/" + identity.path("id").asText() + "/policy-advice/"
                             + service.path("id").asText());
             if (json.isRequested()) {
-json.printData(advice);
-} else {
-System.out.println(result(advice, identity));
-}
+                json.printData(advice);
+            } else {
+                System.out.println(result(advice, identity));
+            }
         }
 
         private static JsonNode one(Supplier<ManagementClient> login, String collection, String entity) {
@@ -138,14 +138,12 @@ System.out.println(result(advice, identity));
             missing.add("no service edge router policy gives the service an edge router");
         }
         if (ofIdentity > 0 && ofService > 0 && common == 0) {
-            missing.add(
-                    "the identity and the service have no edge router in common: change one of the two router"
-+ " policies");
+            missing.add("the identity and the service have no edge router in common: change one of the two router"
+                    + " policies");
         }
         if (common > 0 && tunneler && !itself) {
-            missing.add(
-                    "the identity is a router's tunneler and can use only that router, but the router policies"
-+ " do not grant it to both the identity and the service");
+            missing.add("the identity is a router's tunneler and can use only that router, but the router policies"
+                    + " do not grant it to both the identity and the service");
         } else if (common > 0 && !reachable) {
             missing.add(tunneler ? "the router itself is offline" : "all common edge routers are offline");
         }

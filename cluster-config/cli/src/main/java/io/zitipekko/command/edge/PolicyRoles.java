@@ -1,10 +1,10 @@
 package io.zitipekko.command.edge;
 
-import picocli.CommandLine.Option;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.management.ManagementClient;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /** One option with the roles by which a policy selects a type of entity, for create and update. */
 public abstract class PolicyRoles {
@@ -22,10 +22,15 @@ public abstract class PolicyRoles {
     /** Adds the roles if the user gave the option. Replaces each {@code @name}, because the API accepts only ids. */
     public void addTo(ObjectNode body, ManagementClient client) {
         if (roles != null) {
-            new Given(body).put(field, roles.stream()
-                    .map(String::strip)
-                    .map(role -> role.startsWith("@") ? "@" + client.resolve(collection, role.substring(1)) : role)
-                    .toList());
+            new Given(body)
+                    .put(
+                            field,
+                            roles.stream()
+                                    .map(String::strip)
+                                    .map(role -> role.startsWith("@")
+                                            ? "@" + client.resolve(collection, role.substring(1))
+                                            : role)
+                                    .toList());
         }
     }
 
@@ -40,7 +45,11 @@ public abstract class PolicyRoles {
             super("identityRoles", "identities");
         }
 
-        @Option(names = "--identity-roles", split = ",", paramLabel = "ROLE", description = "Identity roles, e.g. #clients,@alice or #all; '' for none.")
+        @Option(
+                names = "--identity-roles",
+                split = ",",
+                paramLabel = "ROLE",
+                description = "Identity roles, e.g. #clients,@alice or #all; '' for none.")
         void set(List<String> given) {
             roles = given;
         }
@@ -51,7 +60,11 @@ public abstract class PolicyRoles {
             super("serviceRoles", "services");
         }
 
-        @Option(names = "--service-roles", split = ",", paramLabel = "ROLE", description = "Service roles, e.g. #web,@mail or #all; '' for none.")
+        @Option(
+                names = "--service-roles",
+                split = ",",
+                paramLabel = "ROLE",
+                description = "Service roles, e.g. #web,@mail or #all; '' for none.")
         void set(List<String> given) {
             roles = given;
         }
@@ -62,7 +75,11 @@ public abstract class PolicyRoles {
             super("edgeRouterRoles", "edge-routers");
         }
 
-        @Option(names = "--edge-router-roles", split = ",", paramLabel = "ROLE", description = "Edge router roles, e.g. #eu,@r1 or #all; '' for none.")
+        @Option(
+                names = "--edge-router-roles",
+                split = ",",
+                paramLabel = "ROLE",
+                description = "Edge router roles, e.g. #eu,@r1 or #all; '' for none.")
         void set(List<String> given) {
             roles = given;
         }
@@ -73,7 +90,11 @@ public abstract class PolicyRoles {
             super("postureCheckRoles", "posture-checks");
         }
 
-        @Option(names = {"-p", "--posture-check-roles"}, split = ",", paramLabel = "ROLE", description = "Roles of the posture checks that a device must pass, e.g. #managed; '' for none.")
+        @Option(
+                names = {"-p", "--posture-check-roles"},
+                split = ",",
+                paramLabel = "ROLE",
+                description = "Roles of the posture checks that a device must pass, e.g. #managed; '' for none.")
         void set(List<String> given) {
             roles = given;
         }

@@ -1,21 +1,30 @@
 package io.zitipekko.command.edge;
 
-import picocli.CommandLine.Option;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /** The options that edge routers and transit routers share, for create and update. */
 public final class RouterFields {
-    @Option(names = "--cost", description = "Router cost, 0 to 65535. Circuits take the path with the lowest total cost.")
+    @Option(
+            names = "--cost",
+            description = "Router cost, 0 to 65535. Circuits take the path with the lowest total cost.")
     @Nullable
     Integer cost;
 
-    @Option(names = "--no-traversal", arity = "0..1", fallbackValue = "true",
+    @Option(
+            names = "--no-traversal",
+            arity = "0..1",
+            fallbackValue = "true",
             description = "Let circuits start or terminate at this router, but never pass through it.")
     @Nullable
     Boolean noTraversal;
 
-    @Option(names = "--disabled", arity = "0..1", fallbackValue = "true", description = "Disable the router: controllers reject its connections.")
+    @Option(
+            names = "--disabled",
+            arity = "0..1",
+            fallbackValue = "true",
+            description = "Disable the router: controllers reject its connections.")
     @Nullable
     Boolean disabled;
 

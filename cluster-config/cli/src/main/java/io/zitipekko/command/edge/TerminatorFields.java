@@ -1,8 +1,8 @@
 package io.zitipekko.command.edge;
 
-import picocli.CommandLine.Option;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /** The options of a terminator, for create and update. */
 public final class TerminatorFields {
@@ -10,12 +10,17 @@ public final class TerminatorFields {
     @Nullable
     String binding;
 
-    @Option(names = {"-c", "--cost"}, description = "Terminator cost, 0 to 65535. Dials prefer a lower cost.")
+    @Option(
+            names = {"-c", "--cost"},
+            description = "Terminator cost, 0 to 65535. Dials prefer a lower cost.")
     @Nullable
     Integer cost;
 
-    @Option(names = {"-p", "--precedence"}, converter = Choice.Precedence.class,
-            description = "Precedence: default, required or failed. Dials try required terminators first and failed ones last.")
+    @Option(
+            names = {"-p", "--precedence"},
+            converter = Choice.Precedence.class,
+            description =
+                    "Precedence: default, required or failed. Dials try required terminators first and failed ones last.")
     @Nullable
     String precedence;
 

@@ -1,9 +1,8 @@
 package io.zitipekko.command.fabric;
 
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.edge.login.SavedLogin;
 import java.util.ArrayList;
@@ -12,7 +11,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code fabric list}: the current links, circuits, routers, services and terminators. The command and its collections have OpenZiti's names. */
@@ -31,7 +30,7 @@ public final class ListCommand implements Runnable {
     String filter = "";
 
     @Mixin
-JsonOutput json = new JsonOutput();
+    JsonOutput json = new JsonOutput();
 
     @Override
     public void run() {

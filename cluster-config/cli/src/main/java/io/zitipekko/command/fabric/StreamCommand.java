@@ -80,16 +80,25 @@ public final class StreamCommand {
         @Option(names = "--usage", description = "Traffic per circuit.")
         boolean usage;
 
-        @Option(names = "--entity-counts-interval", paramLabel = "DURATION", description = "Interval of entity counts, e.g. 30s (default: 5m).")
+        @Option(
+                names = "--entity-counts-interval",
+                paramLabel = "DURATION",
+                description = "Interval of entity counts, e.g. 30s (default: 5m).")
         String countsInterval = "";
 
-        @Option(names = "--metrics-source-filter", paramLabel = "REGEX", description = "Only metrics from nodes whose id matches.")
+        @Option(
+                names = "--metrics-source-filter",
+                paramLabel = "REGEX",
+                description = "Only metrics from nodes whose id matches.")
         String metricsSource = "";
 
         @Option(names = "--metrics-filter", paramLabel = "REGEX", description = "Only metrics whose name matches.")
         String metricsFilter = "";
 
-        @Option(names = "--usage-version", paramLabel = "2|3", description = "Version of the usage event format (default: 3).")
+        @Option(
+                names = "--usage-version",
+                paramLabel = "2|3",
+                description = "Version of the usage event format (default: 3).")
         int usageVersion = 3;
 
         private record Kind(String type, boolean wanted) {}

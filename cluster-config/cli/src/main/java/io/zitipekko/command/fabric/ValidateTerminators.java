@@ -29,7 +29,10 @@ final class ValidateTerminators implements Callable<Integer> {
     @Option(names = "--include-valid", description = "Also print valid terminators.")
     boolean includeValid;
 
-    @Option(names = "--identity-filter", paramLabel = "FILTER", description = "Identity filter that selects the hosts for --expected-per-host.")
+    @Option(
+            names = "--identity-filter",
+            paramLabel = "FILTER",
+            description = "Identity filter that selects the hosts for --expected-per-host.")
     String identityFilter = "";
 
     @Option(

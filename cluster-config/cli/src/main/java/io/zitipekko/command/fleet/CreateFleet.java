@@ -1,19 +1,15 @@
 package io.zitipekko.command.fleet;
 
-import io.zitipekko.command.Formerly;
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.JwtOutput;
-import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.Formerly;
+import io.zitipekko.command.JwtOutput;
+import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.login.SavedLogin;
-import io.zitipekko.pki.PkiFolder;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,21 +20,21 @@ final class CreateFleet implements Runnable {
     String name = "";
 
     @Mixin
-RoleAttributes attributes = new RoleAttributes();
+    RoleAttributes attributes = new RoleAttributes();
 
     @Option(names = "--limit", description = "Maximum number of routers (default: ${DEFAULT-VALUE}).")
     int limit = 50;
 
     @Formerly("--until")
-@Option(
+    @Option(
             names = "--expires",
             paramLabel = "WHEN",
             description = "When the token expires: a date such as 2030-12-31, or a duration such as 24h (default:"
-+ " ${DEFAULT-VALUE}).")
+                    + " ${DEFAULT-VALUE}).")
     String expires = "168h";
 
     @Mixin
-JwtOutput jwt = new JwtOutput();
+    JwtOutput jwt = new JwtOutput();
 
     @Override
     public void run() {

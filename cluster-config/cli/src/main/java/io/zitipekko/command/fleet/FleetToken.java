@@ -1,15 +1,13 @@
 package io.zitipekko.command.fleet;
 
-import io.zitipekko.command.Formerly;
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Formerly;
+import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
-import io.zitipekko.pki.PkiFolder;
-import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -18,13 +16,13 @@ final class FleetToken {
     private FleetToken() {}
 
     /** Writes the token to the file of {@code -o}, or else to standard output. */
-static void print(String jwt, JwtOutput output) {
-if (output.isRequested()) {
-output.write(jwt, System.err::println);
-} else {
-System.out.println(jwt);
-}
-}
+    static void print(String jwt, JwtOutput output) {
+        if (output.isRequested()) {
+            output.write(jwt, System.err::println);
+        } else {
+            System.out.println(jwt);
+        }
+    }
 
     @Command(name = "token", description = "Print a fleet's enrollment token, or write it to a file with -o.")
     static final class Write implements Runnable {
@@ -32,11 +30,11 @@ System.out.println(jwt);
         String fleet = "";
 
         @Formerly("--new")
-@Option(names = "--rotate", description = "Issue a new token and invalidate the old one.")
+        @Option(names = "--rotate", description = "Issue a new token and invalidate the old one.")
         boolean rotate;
 
         @Mixin
-JwtOutput output = new JwtOutput();
+        JwtOutput output = new JwtOutput();
 
         @Override
         public void run() {

@@ -1,16 +1,14 @@
 package io.zitipekko.command.fleet;
 
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code fabric fleet list}. */
@@ -20,7 +18,7 @@ final class ListFleet implements Runnable {
     String fleet = "";
 
     @Mixin
-JsonOutput json = new JsonOutput();
+    JsonOutput json = new JsonOutput();
 
     @Override
     public void run() {
@@ -28,7 +26,7 @@ JsonOutput json = new JsonOutput();
         JsonNode answer = client.fabric(
                 "GET", fleet.isEmpty() ? "fleets?limit=500" : NamedFleet.path(client, fleet) + "/members", null);
         if (json.isRequested()) {
-json.printData(answer);
+            json.printData(answer);
         } else if (fleet.isEmpty()) {
             printFleets(answer);
         } else {

@@ -1,8 +1,8 @@
 package io.zitipekko.command.fleet;
 
-import io.zitipekko.command.Formerly;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.Formerly;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.fleet.RollingOperation.Kind;
@@ -18,7 +18,7 @@ abstract class RollingCommand implements Runnable {
     String fleet = "";
 
     @Formerly("--at-once")
-@Option(
+    @Option(
             names = "--batch-size",
             paramLabel = "N",
             description = "Number of routers per batch (default: ${DEFAULT-VALUE}).")
@@ -26,15 +26,18 @@ abstract class RollingCommand implements Runnable {
 
     @Option(
             names = "--timeout",
-            description = "How long to wait for a batch's links and terminators to come back (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How long to wait for a batch's links and terminators to come back (default: ${DEFAULT-VALUE}).")
     String timeout = "5m";
 
     @Formerly("--skip")
-@Option(names = "--skip-failed", description = "Resume an unfinished operation, skipping the routers that did not come back.")
+    @Option(
+            names = "--skip-failed",
+            description = "Resume an unfinished operation, skipping the routers that did not come back.")
     boolean skipFailed;
 
     @Formerly("--anew")
-@Option(names = "--start-over", description = "Discard an unfinished operation and start from the beginning.")
+    @Option(names = "--start-over", description = "Discard an unfinished operation and start from the beginning.")
     boolean startOver;
 
     abstract Kind kind();
@@ -74,7 +77,7 @@ abstract class RollingCommand implements Runnable {
     @Command(
             name = "restart",
             description = "Do a rolling restart of a fleet. Each batch waits until the previous one has its links and"
-+ " terminators back.")
+                    + " terminators back.")
     static final class Restart extends RollingCommand {
         @Option(
                 names = "--drain",

@@ -152,7 +152,9 @@ final class RollingOperation {
     private void resume(Progress progress) {
         if (!progress.operation().equals(kind.text)) {
             site.leave(progress);
-            throw new CommandFailure("an earlier '" + progress.operation() + "' of this fleet is unfinished: resume it with 'fabric fleet " + progress.operation() + "', or discard it with --start-over");
+            throw new CommandFailure("an earlier '" + progress.operation()
+                    + "' of this fleet is unfinished: resume it with 'fabric fleet " + progress.operation()
+                    + "', or discard it with --start-over");
         }
         done.addAll(progress.done());
         underWay.putAll(progress.underWay());
@@ -254,7 +256,7 @@ final class RollingOperation {
             site.leave(progress());
             throw new CommandFailure(String.join("; ", faults.values())
                     + ". The remaining routers were not touched. Fix the router, then rerun this command to"
-+ " resume, or add --skip-failed to skip it");
+                    + " resume, or add --skip-failed to skip it");
         }
     }
 

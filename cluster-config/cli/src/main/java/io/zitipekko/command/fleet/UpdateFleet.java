@@ -1,24 +1,24 @@
 package io.zitipekko.command.fleet;
 
-import io.zitipekko.command.Formerly;
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.RoleAttributes;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Formerly;
+import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code fabric fleet update}. */
-@Command(name = "update", description = "Update a fleet. Omitted options keep their values; new role attributes apply only to"
-+ " routers that enroll later.")
+@Command(
+        name = "update",
+        description = "Update a fleet. Omitted options keep their values; new role attributes apply only to"
+                + " routers that enroll later.")
 final class UpdateFleet implements Runnable {
     @Parameters(paramLabel = "FLEET", description = "Name or id of the fleet.")
     String fleet = "";
@@ -28,7 +28,7 @@ final class UpdateFleet implements Runnable {
     Integer limit;
 
     @Formerly("--until")
-@Option(
+    @Option(
             names = "--expires",
             paramLabel = "WHEN",
             description = "When the token expires: a date such as 2030-12-31, or a duration such as 24h.")
@@ -36,7 +36,7 @@ final class UpdateFleet implements Runnable {
     String expires;
 
     @Mixin
-RoleAttributes attributes = new RoleAttributes();
+    RoleAttributes attributes = new RoleAttributes();
 
     @Override
     public void run() {
@@ -45,10 +45,11 @@ RoleAttributes attributes = new RoleAttributes();
             body.put("limit", limit);
         }
         if (expires != null) {
-            body.put("expiresAt", When.parse("--expires", expires, Instant.now()).toString());
+            body.put(
+                    "expiresAt", When.parse("--expires", expires, Instant.now()).toString());
         }
         if (attributes.given() != null) {
-attributes.orEmpty().forEach(body.putArray("roleAttributes")::add);
+            attributes.orEmpty().forEach(body.putArray("roleAttributes")::add);
         }
         if (body.isEmpty()) {
             throw new CommandFailure("nothing to update: pass --limit, --expires or --role-attributes");

@@ -24,7 +24,10 @@ public final class PkiCommand {
     static final class Create {}
 
     static final class Where {
-        @Option(names = "--pki-root", required = true, description = "PKI folder, which holds the CAs, certificates and keys.")
+        @Option(
+                names = "--pki-root",
+                required = true,
+                description = "PKI folder, which holds the CAs, certificates and keys.")
         Path folder = Path.of("pki");
 
         PkiFolder open() {
@@ -33,10 +36,7 @@ public final class PkiCommand {
     }
 
     static final class Names {
-        @Option(
-                names = "--dns",
-                split = ",",
-                description = "DNS SANs. IP addresses here are treated as --ip.")
+        @Option(names = "--dns", split = ",", description = "DNS SANs. IP addresses here are treated as --ip.")
         List<String> dns = List.of();
 
         @Option(names = "--ip", split = ",", description = "IP SANs.")
@@ -70,9 +70,7 @@ public final class PkiCommand {
     }
 
     static final class Spiffe {
-        @Option(
-                names = "--spiffe-id",
-                description = "SPIFFE id (URI SAN), e.g. spiffe://example/controller/ctrl1.")
+        @Option(names = "--spiffe-id", description = "SPIFFE id (URI SAN), e.g. spiffe://example/controller/ctrl1.")
         String spiffe = "";
 
         Optional<SpiffeId> id() {
@@ -149,15 +147,14 @@ public final class PkiCommand {
                 names = "--force",
                 description =
                         "Replace an existing certificate, keeping its key. Its SANs are kept unless you pass --dns"
-+ " or --ip, and its SPIFFE id unless you pass --spiffe-id.")
+                                + " or --ip, and its SPIFFE id unless you pass --spiffe-id.")
         boolean force;
 
         @Option(
                 names = "--private-key-size",
                 paramLabel = "BITS",
-                description =
-                        "Generate an RSA key of this size, e.g. 2048 (default: an EC P-256 key). Old SDKs need"
-+ " controllers with RSA keys.")
+                description = "Generate an RSA key of this size, e.g. 2048 (default: an EC P-256 key). Old SDKs need"
+                        + " controllers with RSA keys.")
         int rsaBits;
 
         PkiFolder folder() {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "renew",
         description = "Renew certificates, keeping their keys and any SANs that you do not change. Also works on"
-+ " certificates from OpenZiti's 'ziti pki'.")
+                + " certificates from OpenZiti's 'ziti pki'.")
 final class RenewCommand implements Runnable {
     @Parameters(
             arity = "1..*",
@@ -46,17 +46,20 @@ final class RenewCommand implements Runnable {
                     : names.orElse(CertificateNames.hosts(found.get(i).certificate()))
                             .and(further);
             var made = found.get(i).renew(wanted.hosts(), wanted.addresses(), spiffe.id());
-            System.out.println(files.get(i) + ": expires at " + made.getNotAfter().toInstant());
+            System.out.println(
+                    files.get(i) + ": expires at " + made.getNotAfter().toInstant());
         }
     }
 
     private static IssuedCertificate issued(Path file) {
         if (!Files.isReadable(file)) {
-            throw new PkiException(file + " does not exist or cannot be read: pass the certificate path from the config file, and run"
-+ " this command as the node's user");
+            throw new PkiException(
+                    file + " does not exist or cannot be read: pass the certificate path from the config file, and run"
+                            + " this command as the node's user");
         }
         return IssuedCertificate.at(file)
-                .orElseThrow(() -> new PkiException(file + ": the issuing CA's key was not found (expected: PKI/CA/certs/NAME.chain.pem and"
-+ " PKI/CA/keys/CA.key): renew the certificate where that key is"));
+                .orElseThrow(() -> new PkiException(
+                        file + ": the issuing CA's key was not found (expected: PKI/CA/certs/NAME.chain.pem and"
+                                + " PKI/CA/keys/CA.key): renew the certificate where that key is"));
     }
 }

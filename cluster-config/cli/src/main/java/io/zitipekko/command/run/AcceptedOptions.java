@@ -39,9 +39,8 @@ final class AcceptedOptions {
             warn.accept("--log-formatter " + formatter + " has no effect: the log is always text");
         }
         if (!agentAddress.isEmpty()) {
-            warn.accept(
-                    "--cli-agent-addr has no effect: 'ziti agent' finds this process by its pid, and only for"
-+ " the same user or root");
+            warn.accept("--cli-agent-addr has no effect: 'ziti agent' finds this process by its pid, and only for"
+                    + " the same user or root");
         }
         if (!agentAlias.isEmpty()) {
             warn.accept("--cli-agent-alias has no effect: select this process with 'ziti agent --pid'");

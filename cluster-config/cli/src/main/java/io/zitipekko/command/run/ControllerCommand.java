@@ -1,7 +1,7 @@
 package io.zitipekko.command.run;
 
-import io.zitipekko.command.Formerly;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Table;
 import io.zitipekko.config.ControllerConfig;
@@ -12,7 +12,7 @@ import io.zitipekko.node.controller.ControllerNode;
 import io.zitipekko.node.controller.PasswordReset;
 import io.zitipekko.node.controller.StoreComparison;
 import io.zitipekko.node.controller.StoreCopy;
-import io.zitipekko.openziti.ModelImport;
+import io.zitipekko.node.openziti.ModelImport;
 import io.zitipekko.transport.text.ProgramName;
 import java.io.Console;
 import java.nio.file.Path;
@@ -51,9 +51,7 @@ public final class ControllerCommand {
     static final class Run implements Callable<Integer> {
         private static final Logger LOG = LoggerFactory.getLogger(Run.class);
 
-        @Parameters(
-                paramLabel = "CONFIG.yml",
-                description = "Controller config file.")
+        @Parameters(paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");
 
         @Mixin
@@ -110,13 +108,13 @@ public final class ControllerCommand {
                 node.awaitAdministrator();
                 LOG.warn(
                         "this controller has no administrator yet, so nobody can log in: run '{} controller edge"
-+ " init {} -u USER'; no restart is needed",
+                                + " init {} -u USER'; no restart is needed",
                         ProgramName.typed(),
                         file);
                 config.openZitiStore()
                         .ifPresent(store -> LOG.warn(
                                 "{} is an OpenZiti controller database: to import it, stop this controller and run '{}"
-+ " controller import {}'",
+                                        + " controller import {}'",
                                 store,
                                 ProgramName.typed(),
                                 file));
@@ -137,18 +135,16 @@ public final class ControllerCommand {
         public void run() {
             Path data = ControllerConfigReader.read(file).dataDir();
             StoreCopy.copy(data, folder);
-            System.out.println(
-                    "backup written to " + folder
-                            + "; to restore it, stop the controller and put this folder in place of " + data
-                            + ". In an HA cluster, never restore a single member: add it again with an empty data folder");
+            System.out.println("backup written to " + folder
+                    + "; to restore it, stop the controller and put this folder in place of " + data
+                    + ". In an HA cluster, never restore a single member: add it again with an empty data folder");
         }
     }
 
     @Command(
             name = "compare",
-            description =
-                    "List the entities deleted, changed or created since a backup. A restore would undo these"
-+ " changes.")
+            description = "List the entities deleted, changed or created since a backup. A restore would undo these"
+                    + " changes.")
     static final class Compare implements Runnable {
         @Parameters(
                 index = "0",
@@ -180,22 +176,17 @@ public final class ControllerCommand {
 
     @Command(
             name = "import",
-            description =
-                    "Import an OpenZiti controller's database: identities, routers, services and policies, with"
-+ " their ids, certificates and passwords. Stop both controllers first.")
+            description = "Import an OpenZiti controller's database: identities, routers, services and policies, with"
+                    + " their ids, certificates and passwords. Stop both controllers first.")
     static final class Import implements Callable<Integer> {
-        @Parameters(
-                index = "0",
-                paramLabel = "CONFIG.yml",
-                description = "Controller config file.")
+        @Parameters(index = "0", paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");
 
         @Parameters(
                 index = "1",
                 arity = "0..1",
                 paramLabel = "STORE",
-                description =
-                        "OpenZiti database, ctrl-ha.db or ctrl.db (default: the one named in CONFIG.yml).")
+                description = "OpenZiti database, ctrl-ha.db or ctrl.db (default: the one named in CONFIG.yml).")
         Path store = Path.of("");
 
         @Override
@@ -203,9 +194,8 @@ public final class ControllerCommand {
             ControllerConfig config = ControllerConfigReader.read(file);
             Path from = store.toString().isEmpty()
                     ? config.openZitiStore()
-                            .orElseThrow(() ->
-                                    new CommandFailure("no OpenZiti database found at the path in "
-                                            + file + ": pass its path as the second argument"))
+                            .orElseThrow(() -> new CommandFailure("no OpenZiti database found at the path in " + file
+                                    + ": pass its path as the second argument"))
                     : store;
             ModelImport.Result result = Foreground.await(ControllerImport.run(config, from, Clock.systemUTC()));
             result.counts().forEach((kind, count) -> System.out.printf(Locale.ROOT, "%7d  %s%n", count, kind));
@@ -218,13 +208,10 @@ public final class ControllerCommand {
 
     @Command(
             name = "reset-password",
-            description =
-                    "Reset the password of an administrator or any other user. Stop this controller first; in"
-+ " an HA cluster, keep the others running.")
+            description = "Reset the password of an administrator or any other user. Stop this controller first; in"
+                    + " an HA cluster, keep the others running.")
     static final class ResetPassword implements Callable<Integer> {
-        @Parameters(
-                paramLabel = "CONFIG.yml",
-                description = "Controller config file.")
+        @Parameters(paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");
 
         @Option(
@@ -239,7 +226,7 @@ public final class ControllerCommand {
         String password;
 
         @Formerly("--without-app")
-@Option(
+        @Option(
                 names = "--remove-mfa",
                 description =
                         "Also remove the user's MFA enrollment. Logins need no TOTP code until the user enrolls again.")
@@ -252,7 +239,7 @@ public final class ControllerCommand {
             if (config.cluster().host().isPresent()) {
                 System.err.println(
                         "this controller is in an HA cluster: the change needs quorum, so the other members must be"
-+ " running");
+                                + " running");
             }
             System.out.println(Foreground.await(PasswordReset.reset(
                     config,
@@ -267,11 +254,9 @@ public final class ControllerCommand {
     @Command(
             name = "init",
             description = "Initialize a controller and create the first administrator. Works while the controller is"
-+ " running.")
+                    + " running.")
     static final class Init implements Callable<Integer> {
-        @Parameters(
-                paramLabel = "CONFIG.yml",
-                description = "Controller config file.")
+        @Parameters(paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");
 
         @Option(

@@ -69,8 +69,8 @@ public final class Foreground {
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     } catch (TimeoutException e) {
-                        System.err.println("ziti-pekko: shutdown timed out after "
-                                + LONGEST_STOP.toSeconds() + " s; exiting anyway");
+                        System.err.println("ziti-pekko: shutdown timed out after " + LONGEST_STOP.toSeconds()
+                                + " s; exiting anyway");
                     } catch (Exception e) {
                         System.err.println("ziti-pekko: unclean shutdown: " + Explanation.of(e));
                     } finally {

@@ -81,7 +81,8 @@ public final class RouterCommand {
         @Override
         public Integer call() {
             if (extend) {
-                LOG.warn("--extend has no effect: this router renews its certificates automatically before they expire");
+                LOG.warn(
+                        "--extend has no effect: this router renews its certificates automatically before they expire");
             }
             if (jwt != null) {
                 RouterConfig config = RouterConfigReader.readForEnrollment(file);

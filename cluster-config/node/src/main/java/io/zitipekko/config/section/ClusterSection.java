@@ -68,11 +68,11 @@ public final class ClusterSection {
     }
 
     private static List<TransportAddress> peers(Section own) {
-String key = own.renamed("peers", "others");
-return own.texts(key).stream().map(text -> peer(own, key, text)).toList();
-}
+        String key = own.renamed("peers", "others");
+        return own.texts(key).stream().map(text -> peer(own, key, text)).toList();
+    }
 
-private static TransportAddress peer(Section own, String key, String text) {
+    private static TransportAddress peer(Section own, String key, String text) {
         try {
             return TransportAddress.parse(text);
         } catch (IllegalArgumentException e) {

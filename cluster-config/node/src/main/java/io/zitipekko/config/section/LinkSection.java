@@ -2,7 +2,6 @@ package io.zitipekko.config.section;
 
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.config.ConfigException;
-import io.zitipekko.config.Identities;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.LocalInterface;
@@ -47,7 +46,7 @@ public final class LinkSection {
                         "an address that starts with tls:, because other link types are not supported yet");
             }
             TransportAddress advertise = s.address("advertise").orElse(bind);
-            Identities.requireCovered(identity, advertise.host(), s.at("advertise"));
+            IdentitySection.requireCovered(identity, advertise.host(), s.at("advertise"));
             listeners.add(new RouterSettings.LinkListener(
                     bind,
                     advertise,

@@ -1,6 +1,5 @@
 package io.zitipekko.config.section;
 
-import org.jspecify.annotations.Nullable;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.GoDuration;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A map of a node file. Remembers the requested keys, so that a warning can name keys that no code reads. Every error
@@ -34,17 +34,17 @@ public final class Section {
     private final List<Section> children = new ArrayList<>();
     private final List<String> repeated;
 
-/** Shared by all sections of a file. */
-private final Set<String> requested;
+    /** Shared by all sections of a file. */
+    private final Set<String> requested;
 
-/** @param repeated warnings about lines of the file, such as keys that occur twice */
-public Section(String path, Map<?, ?> values, List<String> repeated) {
-this(path, values, repeated, new LinkedHashSet<>());
-}
+    /** @param repeated warnings about lines of the file, such as keys that occur twice */
+    public Section(String path, Map<?, ?> values, List<String> repeated) {
+        this(path, values, repeated, new LinkedHashSet<>());
+    }
 
-private Section(String path, Map<?, ?> values, List<String> repeated, Set<String> requested) {
-this.path = path;
-this.requested = requested;
+    private Section(String path, Map<?, ?> values, List<String> repeated, Set<String> requested) {
+        this.path = path;
+        this.requested = requested;
         this.repeated = List.copyOf(repeated);
         Map<String, Object> byName = new LinkedHashMap<>();
         values.forEach((k, v) -> byName.put(String.valueOf(k), v));
@@ -52,33 +52,34 @@ this.requested = requested;
     }
 
     private Section child(String path, Map<?, ?> values) {
-return new Section(path, values, List.of(), requested);
-}
+        return new Section(path, values, List.of(), requested);
+    }
 
-/** The path of a key for messages, e.g. {@code edge.api.address}. */
+    /** The path of a key for messages, e.g. {@code edge.api.address}. */
     public String at(String key) {
         return path.isEmpty() ? key : path + "." + key;
     }
 
     public boolean has(String key) {
-return lookUp(key) != null;
-}
+        return lookUp(key) != null;
+    }
 
-/**
- * The name under which to read a renamed key: the former one if the file uses it.
- *
- * @throws ConfigException if the file gives the two names different values
- */
-public String renamed(String key, String former) {
-tolerate(key, former);
-if (values.get(former) == null) {
-return key;
-}
-if (has(key) && !texts(key).equals(texts(former))) {
-throw new ConfigException(at(key) + " and its former name " + at(former) + " have different values: remove " + former);
-}
-return former;
-}
+    /**
+     * The name under which to read a renamed key: the former one if the file uses it.
+     *
+     * @throws ConfigException if the file gives the two names different values
+     */
+    public String renamed(String key, String former) {
+        tolerate(key, former);
+        if (values.get(former) == null) {
+            return key;
+        }
+        if (has(key) && !texts(key).equals(texts(former))) {
+            throw new ConfigException(
+                    at(key) + " and its former name " + at(former) + " have different values: remove " + former);
+        }
+        return former;
+    }
 
     public Set<String> keys() {
         return values.keySet();
@@ -277,11 +278,11 @@ return former;
     }
 
     /** The paths of all keys that readers have asked this file for, present or not. The manual must list exactly these. */
-public Set<String> requested() {
-return Set.copyOf(requested);
-}
+    public Set<String> requested() {
+        return Set.copyOf(requested);
+    }
 
-public ConfigException missing(String key) {
+    public ConfigException missing(String key) {
         return new ConfigException(at(key) + " is missing: add it ('" + ProgramName.typed()
                 + " create config' generates a complete file)");
     }
@@ -296,12 +297,12 @@ public ConfigException missing(String key) {
     }
 
     private @Nullable Object value(String key) {
-read.add(key);
-return lookUp(key);
-}
+        read.add(key);
+        return lookUp(key);
+    }
 
-private @Nullable Object lookUp(String key) {
-requested.add(at(key));
-return values.get(key);
-}
+    private @Nullable Object lookUp(String key) {
+        requested.add(at(key));
+        return values.get(key);
+    }
 }

@@ -9,9 +9,7 @@ import io.zitipekko.config.ControllerConfig.BindPoint;
 import io.zitipekko.config.ControllerConfig.OidcOptions;
 import io.zitipekko.config.ControllerConfig.Timeouts;
 import io.zitipekko.config.ControllerConfig.WebServer;
-import io.zitipekko.config.Identities;
 import io.zitipekko.transport.address.TransportAddress;
-import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.ReloadingIdentity;
@@ -81,9 +79,9 @@ public final class WebSection {
         List<WebServer> out = new ArrayList<>();
         for (Section w : root.sections("web")) {
             String name = w.requiredText("name");
-            Optional<IdentityConfig> own = w.section("identity").map(Identities::read);
+            Optional<IdentityConfig> own = w.section("identity").map(IdentitySection::read);
             own.ifPresent(identities::add);
-            Identity certificates = own.map(config -> Identities.load(config, w.at("identity.cert")))
+            Identity certificates = own.map(config -> IdentitySection.load(config, w.at("identity.cert")))
                     .orElse(identity);
             if (own.isPresent() && certificates.serverChains().isEmpty()) {
                 wrong(w.at("identity.server_cert") + " is missing (expected: the server certificate)");
@@ -143,7 +141,8 @@ public final class WebSection {
             return Optional.of(address);
         }
         warnings.add(file + ": " + bindPoint.at("newAddress") + ": '" + address
-                + "' has no effect (expected: a host in the server certificate, one of " + serverHosts(certificates)
+                + "' has no effect (expected: a host in the server certificate, one of "
+                + IdentitySection.serverHosts(certificates)
                 + ")");
         return Optional.empty();
     }
@@ -151,7 +150,7 @@ public final class WebSection {
     /** Health checks of a router serve programs that often do not check its name. A controller's clients always do. */
     private void uncovered(String key, String address, Identity certificates) {
         wrong(key + ": '" + address + "' (expected: a host in the server certificate, one of "
-                + serverHosts(certificates) + ")");
+                + IdentitySection.serverHosts(certificates) + ")");
     }
 
     private void wrong(String text) {
@@ -249,12 +248,6 @@ public final class WebSection {
                 options.flatMap(o -> o.duration("readTimeout")).orElse(Duration.ofSeconds(5)),
                 options.flatMap(o -> o.duration("idleTimeout")).orElse(Duration.ofSeconds(5)),
                 options.flatMap(o -> o.duration("writeTimeout")).orElse(Duration.ofSeconds(10)));
-    }
-
-    public static List<String> serverHosts(Identity identity) {
-        return identity.serverChains().stream()
-                .flatMap(c -> CertificateNames.hosts(c.chain().get(0)).stream())
-                .toList();
     }
 
     public static String hostAndPort(Section s, String key) {

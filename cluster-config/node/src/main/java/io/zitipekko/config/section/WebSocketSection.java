@@ -1,7 +1,6 @@
 package io.zitipekko.config.section;
 
 import io.zitipekko.actors.router.RouterSettings.BrowserAccess;
-import io.zitipekko.config.Identities;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.ReloadingIdentity;
@@ -39,7 +38,7 @@ public final class WebSocketSection {
 
     /** Only the server's certificate and key are needed, because the router dials nobody with this identity. */
     private static Supplier<Identity> identity(Section section, String path, Clock clock) {
-        IdentityConfig given = Identities.read(section);
+        IdentityConfig given = IdentitySection.read(section);
         String certificate = given.serverCert();
         if (certificate == null) {
             throw section.missing("server_cert");
@@ -51,7 +50,7 @@ public final class WebSocketSection {
                 given.serverKey(),
                 given.ca(),
                 given.altServerCerts());
-        Identities.load(config, path);
+        IdentitySection.load(config, path);
         return ReloadingIdentity.start(config, clock);
     }
 

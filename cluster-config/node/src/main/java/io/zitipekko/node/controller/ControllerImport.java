@@ -2,7 +2,7 @@ package io.zitipekko.node.controller;
 
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
-import io.zitipekko.openziti.ModelImport;
+import io.zitipekko.node.openziti.ModelImport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -17,7 +17,7 @@ import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.Sessions;
-import io.zitipekko.openziti.ModelImport;
+import io.zitipekko.node.openziti.ModelImport;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

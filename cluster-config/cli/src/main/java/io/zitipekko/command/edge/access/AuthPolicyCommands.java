@@ -61,8 +61,7 @@ public final class AuthPolicyCommands {
         @Option(
                 names = "--primary-updb-lockout-min",
                 paramLabel = "MINUTES",
-                description =
-                        "Lockout duration in minutes; 0 locks the identity until an administrator enables it.")
+                description = "Lockout duration in minutes; 0 locks the identity until an administrator enables it.")
         @Nullable
         Integer lockoutMinutes;
 

@@ -1,24 +1,21 @@
 package io.zitipekko.command.edge.access;
 
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.TextOption;
-import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.edge.Creation;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
-import io.zitipekko.pki.PkiFolder;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -45,11 +42,7 @@ public final class AuthenticatorCommands {
         @Parameters(index = "1", paramLabel = "USER", description = "Username.")
         String user = "";
 
-        @Parameters(
-                index = "2",
-                arity = "0..1",
-                paramLabel = "PASSWORD",
-                description = "Password (default: prompt).")
+        @Parameters(index = "2", arity = "0..1", paramLabel = "PASSWORD", description = "Password (default: prompt).")
         @Nullable
         String password;
 
@@ -129,7 +122,8 @@ public final class AuthenticatorCommands {
 
         private void changeOther(String other) {
             if (self || current != null || fresh != null) {
-                throw new CommandFailure("--identity sets another identity's password: use -p, not -s, -c or -n, which change your own");
+                throw new CommandFailure(
+                        "--identity sets another identity's password: use -p, not -s, -c or -n, which change your own");
             }
             ManagementClient client = SavedLogin.load().client();
             String id = client.resolve("identities", other);
@@ -153,10 +147,7 @@ public final class AuthenticatorCommands {
 
     @Command(name = "cert", description = "Ask an identity to renew its certificate, or re-enroll it.")
     static final class UpdateCertificate implements Runnable {
-        @Parameters(
-                index = "0",
-                paramLabel = "ID",
-                description = "Authenticator id, from 'edge list authenticators'.")
+        @Parameters(index = "0", paramLabel = "ID", description = "Authenticator id, from 'edge list authenticators'.")
         String id = "";
 
         @Option(
@@ -180,7 +171,7 @@ public final class AuthenticatorCommands {
         String duration = "24h";
 
         @Mixin
-JwtOutput jwt = new JwtOutput();
+        JwtOutput jwt = new JwtOutput();
 
         @Override
         public void run() {
@@ -199,8 +190,9 @@ JwtOutput jwt = new JwtOutput();
                 String enrollment = made.path("id").asText();
                 jwt.messages().println("created enrollment " + enrollment + ", expires at " + end);
                 if (jwt.isRequested()) {
-jwt.write(client.get("enrollments/" + enrollment).path("jwt").asText(), jwt.messages()::println);
-}
+                    jwt.write(
+                            client.get("enrollments/" + enrollment).path("jwt").asText(), jwt.messages()::println);
+                }
             } else {
                 client.create(
                         COLLECTION + "/" + id + "/request-extend",

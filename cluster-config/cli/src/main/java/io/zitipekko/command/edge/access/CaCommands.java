@@ -1,9 +1,9 @@
 package io.zitipekko.command.edge.access;
 
-import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Creation;
@@ -59,7 +59,8 @@ public final class CaCommands {
                 names = {"-u", "--autoca"},
                 arity = "0..1",
                 fallbackValue = "true",
-                description = "Allow auto-enrollment: any certificate from this CA can enroll, which creates an identity.")
+                description =
+                        "Allow auto-enrollment: any certificate from this CA can enroll, which creates an identity.")
         @Nullable
         Boolean enrolls;
 
@@ -81,16 +82,14 @@ public final class CaCommands {
         @Option(
                 names = {"-l", "--location"},
                 converter = Choice.ExternalIdClaim.class,
-                description =
-                        "Certificate field that holds the external id: COMMON_NAME, SAN_URI or SAN_EMAIL.")
+                description = "Certificate field that holds the external id: COMMON_NAME, SAN_URI or SAN_EMAIL.")
         @Nullable
         String location;
 
         @Option(
                 names = {"-m", "--matcher"},
                 converter = Choice.ExternalIdClaim.class,
-                description =
-                        "Which values of that field to use: ALL, or those that match a PREFIX, SUFFIX or SCHEME.")
+                description = "Which values of that field to use: ALL, or those that match a PREFIX, SUFFIX or SCHEME.")
         @Nullable
         String matcher;
 
@@ -188,7 +187,9 @@ public final class CaCommands {
         @Nullable
         List<String> attributes;
 
-        @Option(names = "--clear-external-id-claim", description = "Stop reading external ids from this CA's certificates.")
+        @Option(
+                names = "--clear-external-id-claim",
+                description = "Stop reading external ids from this CA's certificates.")
         boolean clear;
 
         @Override
@@ -216,10 +217,9 @@ public final class CaCommands {
 
     @Command(
             name = "ca",
-            description =
-                    "Prove that you hold a third-party CA's private key. Pass a certificate that the CA signed"
-+ " with the verification token as its common name, or pass the key, which never leaves this"
-+ " machine.")
+            description = "Prove that you hold a third-party CA's private key. Pass a certificate that the CA signed"
+                    + " with the verification token as its common name, or pass the key, which never leaves this"
+                    + " machine.")
     public static final class Verify implements Runnable {
         @Parameters(index = "0", paramLabel = "NAME", description = "Name or id of the CA.")
         String entity = "";

@@ -1,14 +1,11 @@
 package io.zitipekko.command.edge.access;
 
-import io.zitipekko.command.JwtOutput;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.TokenFile;
+import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.edge.Creation;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
-import io.zitipekko.pki.PkiFolder;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -34,10 +31,7 @@ public final class EnrollmentCommands {
     }
 
     /** {@code edge re-enroll}. */
-    @Command(
-            name = "re-enroll",
-            description = "Re-enroll a router.",
-            subcommands = RouterAgain.class)
+    @Command(name = "re-enroll", description = "Re-enroll a router.", subcommands = RouterAgain.class)
     public static final class Again {
         private Again() {}
     }
@@ -46,13 +40,13 @@ public final class EnrollmentCommands {
             name = "edge-router",
             aliases = {"er", "gateway"},
             description = "Create a new enrollment token for an edge router. Its certificate and older tokens are"
-+ " invalidated immediately.")
+                    + " invalidated immediately.")
     static final class RouterAgain implements Runnable {
         @Parameters(paramLabel = "ROUTER", description = "Name or id of the router.")
         String router = "";
 
         @Mixin
-JwtOutput jwt = new JwtOutput();
+        JwtOutput jwt = new JwtOutput();
 
         @Override
         public void run() {
@@ -61,7 +55,7 @@ JwtOutput jwt = new JwtOutput();
             String path = "edge-routers/" + client.resolve("edge-routers", router);
             client.create(path + "/re-enroll", JsonNodeFactory.instance.objectNode());
             if (jwt.isRequested()) {
-jwt.write(client.get(path).path("enrollmentJwt").asText(), jwt.messages()::println);
+                jwt.write(client.get(path).path("enrollmentJwt").asText(), jwt.messages()::println);
             } else {
                 System.out.println("router " + router
                         + " can now re-enroll; its token is enrollmentJwt in 'edge list edge-routers -j'");

@@ -13,7 +13,8 @@ record HexText(String what, int digits) {
     String clean(String text) {
         String clean = text.replaceAll("[:.\\s-]", "").toLowerCase(Locale.ROOT);
         if (!clean.matches("[0-9a-f]{" + digits + "}")) {
-            throw new CommandFailure("'" + text + "' is not a valid " + what + " (expected: " + digits + " hexadecimal digits)");
+            throw new CommandFailure(
+                    "'" + text + "' is not a valid " + what + " (expected: " + digits + " hexadecimal digits)");
         }
         return clean;
     }

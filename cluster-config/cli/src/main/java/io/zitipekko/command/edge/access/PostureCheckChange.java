@@ -1,8 +1,8 @@
 package io.zitipekko.command.edge.access;
 
-import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Given;
@@ -31,7 +31,7 @@ public final class PostureCheckChange {
 
     abstract static class Check extends Change.Tagged {
         @Mixin
-RoleAttributes attributes = new RoleAttributes();
+        RoleAttributes attributes = new RoleAttributes();
 
         void change(ManagementClient client, PostureCheckFields fields, ObjectNode body) {
             fields.addTo(body);

@@ -1,9 +1,9 @@
 package io.zitipekko.command.edge.access;
 
-import io.zitipekko.command.RoleAttributes;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Creation;
 import java.util.Arrays;
@@ -155,9 +155,10 @@ public final class PostureCheckCreation {
         @Override
         public void run() {
             if (systems.size() != paths.size() || hashes.size() > paths.size() || signers.size() > paths.size()) {
-                throw new CommandFailure(paths.size() + " paths, " + systems.size() + " operating systems, " + hashes.size()
-                        + " hash lists, " + signers.size()
-                        + " fingerprint lists (expected: one operating system per path, and at most one list of each kind)");
+                throw new CommandFailure(
+                        paths.size() + " paths, " + systems.size() + " operating systems, " + hashes.size()
+                                + " hash lists, " + signers.size()
+                                + " fingerprint lists (expected: one operating system per path, and at most one list of each kind)");
             }
             ObjectNode body = JSON.createObjectNode().put("semantic", semantic);
             ArrayNode programs = body.putArray("processes");

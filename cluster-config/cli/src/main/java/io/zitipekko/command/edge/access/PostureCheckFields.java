@@ -22,9 +22,8 @@ interface PostureCheckFields {
                 names = {"-o", "--os"},
                 split = ",",
                 paramLabel = "OS[:VERSION]",
-                description =
-                        "Linux, macOS, Windows, WindowsServer, Android or iOS, each with optional version ranges,"
-+ " e.g. 'Linux:>=5.4.0,Windows:>=10.0.0:<12.0.0'.")
+                description = "Linux, macOS, Windows, WindowsServer, Android or iOS, each with optional version ranges,"
+                        + " e.g. 'Linux:>=5.4.0,Windows:>=10.0.0:<12.0.0'.")
         @Nullable
         List<String> systems;
 

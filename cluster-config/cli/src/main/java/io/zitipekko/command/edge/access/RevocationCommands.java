@@ -11,9 +11,8 @@ public final class RevocationCommands {
     /** {@code edge create revocation}. */
     @Command(
             name = "revocation",
-            description =
-                    "Revoke access tokens before they expire. For legacy API sessions, use 'edge delete"
-+ " api-session ID'.",
+            description = "Revoke access tokens before they expire. For legacy API sessions, use 'edge delete"
+                    + " api-session ID'.",
             subcommands = {OfIdentity.class, OfSession.class, OfToken.class})
     public static final class Create {
         private Create() {}
@@ -38,10 +37,7 @@ public final class RevocationCommands {
 
     @Command(name = "api-session", description = "Revoke the access tokens of one API session.")
     static final class OfSession extends Revoking {
-        @Parameters(
-                index = "0",
-                paramLabel = "ID",
-                description = "API session id: the z_asid claim of its tokens.")
+        @Parameters(index = "0", paramLabel = "ID", description = "API session id: the z_asid claim of its tokens.")
         String session = "";
 
         @Override

@@ -150,8 +150,7 @@ public final class SignerCommands {
                 certificate = text(certificateFile);
             }
             if (certificate != null && keysUrl != null) {
-                throw new CommandFailure(
-                        "pass either a JWKS URL (-u) or a certificate (-f or -p), not both");
+                throw new CommandFailure("pass either a JWKS URL (-u) or a certificate (-f or -p), not both");
             }
             new Given(body)
                     .put("audience", audience)
@@ -215,10 +214,7 @@ public final class SignerCommands {
         }
     }
 
-    @Command(
-            name = "ext-jwt-signer",
-            aliases = "external-jwt-signer",
-            description = "Update an external JWT signer.")
+    @Command(name = "ext-jwt-signer", aliases = "external-jwt-signer", description = "Update an external JWT signer.")
     public static final class Update extends Change.Tagged {
         @Option(
                 names = {"-l", "--issuer"},

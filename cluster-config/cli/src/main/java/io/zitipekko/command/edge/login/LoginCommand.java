@@ -43,10 +43,9 @@ public final class LoginCommand implements Runnable {
     @Parameters(
             arity = "0..1",
             paramLabel = "HOST:PORT",
-            description =
-                    "Controller API address; https:// and a path are optional (default: the address in the"
-+ " identity file, else that of the last login, else "
-                            + USUAL + ").")
+            description = "Controller API address; https:// and a path are optional (default: the address in the"
+                    + " identity file, else that of the last login, else "
+                    + USUAL + ").")
     String host = "";
 
     @Mixin
@@ -105,7 +104,8 @@ public final class LoginCommand implements Runnable {
         } catch (ManagementException | CommandFailure e) {
             throw base.getPort() < 0 && isUnreachable(e)
                     ? new CommandFailure(
-                            e.getMessage() + " No port was given, so 443 was tried; controllers usually listen on 1280", e)
+                            e.getMessage() + " No port was given, so 443 was tried; controllers usually listen on 1280",
+                            e)
                     : e;
         }
     }

@@ -267,8 +267,8 @@ public record SavedLogin(
                 throw new CommandFailure("cannot reach the controller at " + url + ": " + Explanation.of(cause), e);
             }
             throw new CommandFailure(
-                    "the session has expired or was revoked: run '" + ProgramName.typed() + " edge login' again (" + Explanation.of(cause)
-                            + ")",
+                    "the session has expired or was revoked: run '" + ProgramName.typed() + " edge login' again ("
+                            + Explanation.of(cause) + ")",
                     e);
         }
     }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "identity-configs",
         description = "Override a service config for one identity. The override replaces the service's config of"
-+ " the same type.")
+                + " the same type.")
 final class UpdateIdentityConfigs implements Runnable {
     @Parameters(index = "0", paramLabel = "IDENTITY", description = "Name or id of the identity.")
     String identity = "";

@@ -1,15 +1,14 @@
 package io.zitipekko.command.edge.update;
 
-import picocli.CommandLine.Mixin;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.edge.PolicyRoles;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.Given;
+import io.zitipekko.command.edge.PolicyRoles;
 import io.zitipekko.management.ManagementClient;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code edge update} for the three kinds of policy that connect identities, services and edge routers. */
@@ -22,24 +21,25 @@ abstract class UpdatePolicy extends Change.Tagged {
     String semantic;
 
     void update(String collection, PolicyRoles... roles) {
-ManagementClient client = client();
-ObjectNode body = new Given(JSON.createObjectNode()).put("semantic", semantic).body();
-for (PolicyRoles each : roles) {
-each.addTo(body, client);
-}
-change(client, collection, body);
-}
+        ManagementClient client = client();
+        ObjectNode body =
+                new Given(JSON.createObjectNode()).put("semantic", semantic).body();
+        for (PolicyRoles each : roles) {
+            each.addTo(body, client);
+        }
+        change(client, collection, body);
+    }
 
     @Command(name = "service-policy", aliases = "sp", description = "Update a service policy.")
     static final class OfServices extends UpdatePolicy {
         @Mixin
-PolicyRoles.Identities identities = new PolicyRoles.Identities();
+        PolicyRoles.Identities identities = new PolicyRoles.Identities();
 
         @Mixin
-PolicyRoles.Services services = new PolicyRoles.Services();
+        PolicyRoles.Services services = new PolicyRoles.Services();
 
         @Mixin
-PolicyRoles.PostureChecks checks = new PolicyRoles.PostureChecks();
+        PolicyRoles.PostureChecks checks = new PolicyRoles.PostureChecks();
 
         @Override
         public void run() {
@@ -47,16 +47,13 @@ PolicyRoles.PostureChecks checks = new PolicyRoles.PostureChecks();
         }
     }
 
-    @Command(
-            name = "edge-router-policy",
-            aliases = "erp",
-            description = "Update an edge router policy.")
+    @Command(name = "edge-router-policy", aliases = "erp", description = "Update an edge router policy.")
     static final class OfEdgeRouters extends UpdatePolicy {
         @Mixin
-PolicyRoles.Identities identities = new PolicyRoles.Identities();
+        PolicyRoles.Identities identities = new PolicyRoles.Identities();
 
         @Mixin
-PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
+        PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
 
         @Override
         public void run() {
@@ -70,10 +67,10 @@ PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
             description = "Update a service edge router policy.")
     static final class OfServicesAtEdgeRouters extends UpdatePolicy {
         @Mixin
-PolicyRoles.Services services = new PolicyRoles.Services();
+        PolicyRoles.Services services = new PolicyRoles.Services();
 
         @Mixin
-PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
+        PolicyRoles.EdgeRouters routers = new PolicyRoles.EdgeRouters();
 
         @Override
         public void run() {

@@ -1,12 +1,10 @@
 package io.zitipekko.command.edge.update;
 
-import io.zitipekko.command.RoleAttributes;
-import io.zitipekko.command.edge.RouterFields;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Creation;
-import io.zitipekko.command.edge.Given;
-import java.util.List;
+import io.zitipekko.command.edge.RouterFields;
 import java.util.Map;
 import java.util.Stack;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +22,7 @@ import picocli.CommandLine.Option;
         description = "Update an edge router.")
 final class UpdateRouter extends Change {
     @Mixin
-RoleAttributes attributes = new RoleAttributes();
+    RoleAttributes attributes = new RoleAttributes();
 
     @Option(
             names = "--tunneler-enabled",
@@ -45,11 +43,7 @@ RoleAttributes attributes = new RoleAttributes();
     }
 
     @Mixin
-RouterFields fields = new RouterFields();
-
-    
-
-    
+    RouterFields fields = new RouterFields();
 
     @Mixin
     Creation.AppData appData = new Creation.AppData();
@@ -69,7 +63,10 @@ RouterFields fields = new RouterFields();
 
     @Override
     public void run() {
-        ObjectNode body = fields.addTo(JSON.createObjectNode()).put("roleAttributes", attributes.given()).put("isTunnelerEnabled", tunneler).body();
+        ObjectNode body = fields.addTo(JSON.createObjectNode())
+                .put("roleAttributes", attributes.given())
+                .put("isTunnelerEnabled", tunneler)
+                .body();
         appData.addTo(body);
         change(client(), "edge-routers", body);
     }

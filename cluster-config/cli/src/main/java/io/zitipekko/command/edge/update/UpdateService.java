@@ -1,18 +1,13 @@
 package io.zitipekko.command.edge.update;
 
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.edge.ServiceFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.DurationOption;
-import io.zitipekko.command.SwitchOption;
 import io.zitipekko.command.edge.Change;
-import io.zitipekko.command.edge.Given;
+import io.zitipekko.command.edge.ServiceFields;
 import io.zitipekko.management.ManagementClient;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** {@code edge update service}. */
 @Command(name = "service", description = "Update a service.")
@@ -22,13 +17,13 @@ final class UpdateService extends Change.Tagged {
             List.of("name", "terminatorStrategy", "roleAttributes", "configs", "maxIdleTimeMillis", "tags");
 
     @Mixin
-ServiceFields fields = new ServiceFields();
+    ServiceFields fields = new ServiceFields();
 
-@Override
-public void run() {
-ManagementClient client = client();
-ObjectNode body = fields.addTo(JSON.createObjectNode(), client);
-if (!body.has("encryptionRequired")) {
+    @Override
+    public void run() {
+        ManagementClient client = client();
+        ObjectNode body = fields.addTo(JSON.createObjectNode(), client);
+        if (!body.has("encryptionRequired")) {
             change(client, COLLECTION, body);
         } else {
             complete(body);

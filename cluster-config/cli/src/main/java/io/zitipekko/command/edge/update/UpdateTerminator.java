@@ -1,13 +1,11 @@
 package io.zitipekko.command.edge.update;
 
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.edge.TerminatorFields;
 import io.zitipekko.command.edge.Change;
-import io.zitipekko.command.edge.Choice;
-import io.zitipekko.command.edge.Given;
+import io.zitipekko.command.edge.TerminatorFields;
 import io.zitipekko.management.ManagementClient;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code edge update terminator}. */
@@ -22,11 +20,7 @@ final class UpdateTerminator extends Change.Tagged {
     String address;
 
     @Mixin
-TerminatorFields fields = new TerminatorFields();
-
-    
-
-    
+    TerminatorFields fields = new TerminatorFields();
 
     @Override
     public void run() {

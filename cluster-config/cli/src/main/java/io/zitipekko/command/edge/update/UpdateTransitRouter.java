@@ -1,22 +1,15 @@
 package io.zitipekko.command.edge.update;
 
-import picocli.CommandLine.Mixin;
-import io.zitipekko.command.edge.RouterFields;
 import io.zitipekko.command.edge.Change;
-import io.zitipekko.command.edge.Given;
-import org.jspecify.annotations.Nullable;
+import io.zitipekko.command.edge.RouterFields;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** {@code edge update transit-router}. */
 @Command(name = "transit-router", description = "Update a transit router.")
 final class UpdateTransitRouter extends Change.Tagged {
     @Mixin
-RouterFields fields = new RouterFields();
-
-    
-
-    
+    RouterFields fields = new RouterFields();
 
     @Override
     public void run() {

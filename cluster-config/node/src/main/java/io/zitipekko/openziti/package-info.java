@@ -1,5 +1,0 @@
-/** Reads the store of an OpenZiti controller and imports it into ours. */
-@NullMarked
-package io.zitipekko.openziti;
-
-import org.jspecify.annotations.NullMarked;

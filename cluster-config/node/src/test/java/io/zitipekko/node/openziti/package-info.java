@@ -1,0 +1,5 @@
+/** Networks that OpenZiti created, tested without OpenZiti. */
+@NullMarked
+package io.zitipekko.node.openziti;
+
+import org.jspecify.annotations.NullMarked;
