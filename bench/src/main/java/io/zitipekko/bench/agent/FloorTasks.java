@@ -1,9 +1,8 @@
-package io.zitipekko.bench.floor;
+package io.zitipekko.bench.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.bench.agent.AgentTask;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;

@@ -1,4 +1,4 @@
-package io.zitipekko.bench.floor;
+package io.zitipekko.bench.agent;
 
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
