@@ -396,7 +396,7 @@
         <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>${spotless.version}</version>
         <configuration>
           <java>
-            <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
+            <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>examples/*/src/**/*.java</include></includes>
             <palantirJavaFormat><version>${formatter.version}</version></palantirJavaFormat>
             <removeUnusedImports/>
             <trimTrailingWhitespace/>
