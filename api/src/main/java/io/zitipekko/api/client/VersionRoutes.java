@@ -7,10 +7,10 @@ import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
-import io.zitipekko.api.http.server.ApiSettings;
 import java.util.List;
 
 /** Lists the APIs and capabilities of this controller. Each SDK calls this first (protocol/05 section 3). */

@@ -4,7 +4,6 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.api.http.caller.CallerResolver;
-import io.zitipekko.api.http.server.ApiSettings;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorSystem;

@@ -7,11 +7,11 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.login.NetworkCa;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
-import io.zitipekko.actors.controller.login.external.KeyFetchSettings;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.session.SessionSettings;
+import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Proposal;
@@ -56,9 +56,9 @@ import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.token.SigningKey;
 import io.zitipekko.actors.token.TrustedKeys;
 import io.zitipekko.api.http.ApiContext;
+import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.server.ApiServer;
-import io.zitipekko.api.http.server.ApiSettings;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.identity.TrustAnchors;
@@ -141,7 +141,7 @@ final class ClientWorld implements AutoCloseable {
                         TrustedKeys.only(() -> signingKey),
                         authority,
                         EnrollmentSettings.of(List.of("tls:localhost:6262")),
-                        TotpEnrollments.DEFAULT_ISSUER,
+                        ControllerSettings.DEFAULT_TOTP_ISSUER,
                         new KeyFetch(KeyFetchSettings.DEFAULT, host -> List.of(), SystemRoots::trust, address -> {
                             throw new IOException("a test must not connect to " + address);
                         })),

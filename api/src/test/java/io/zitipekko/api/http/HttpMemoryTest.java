@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.answer.ResponseRenderer;
-import io.zitipekko.api.http.server.ApiSettings;
 import io.zitipekko.api.http.server.HttpLimits;
 import io.zitipekko.transport.memory.SharedMemory;
 import java.util.ArrayList;

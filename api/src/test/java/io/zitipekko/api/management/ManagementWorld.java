@@ -8,11 +8,11 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.login.NetworkCa;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
-import io.zitipekko.actors.controller.login.external.KeyFetchSettings;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.session.SessionSettings;
+import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Proposal;
@@ -37,8 +37,8 @@ import io.zitipekko.api.ControllerApi;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
 import io.zitipekko.api.http.ApiContext;
+import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.Json;
-import io.zitipekko.api.http.server.ApiSettings;
 import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.pki.AlternativeNames;
@@ -132,7 +132,7 @@ public final class ManagementWorld implements AutoCloseable {
                         TrustedKeys.only(() -> signingKey),
                         authority,
                         EnrollmentSettings.of(List.of("tls:localhost:6262")),
-                        TotpEnrollments.DEFAULT_ISSUER,
+                        ControllerSettings.DEFAULT_TOTP_ISSUER,
                         new KeyFetch(KeyFetchSettings.DEFAULT, host -> List.of(), SystemRoots::trust, address -> {
                             throw new IOException("a test must not connect to " + address);
                         })),

@@ -1,7 +1,6 @@
 package io.zitipekko.config;
 
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
 import io.zitipekko.config.ControllerConfig.BindPoint;
@@ -376,7 +375,8 @@ public final class ControllerConfigReader {
     /** The name of this network in authenticator apps. */
     private static String totpIssuer(Section edge) {
         Optional<Section> totp = edge.section("totp");
-        String issuer = totp.flatMap(section -> section.text("hostname")).orElse(TotpEnrollments.DEFAULT_ISSUER);
+        String issuer =
+                totp.flatMap(section -> section.text("hostname")).orElse(ControllerSettings.DEFAULT_TOTP_ISSUER);
         if (!HOST_NAME.matcher(issuer).matches()) {
             throw totp.orElseThrow().wrong("hostname", issuer, "a hostname without a port, such as vpn.example.com");
         }

@@ -7,11 +7,11 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.event.output.EventSubscription;
-import io.zitipekko.actors.controller.login.external.AddressRange;
-import io.zitipekko.actors.controller.login.external.KeyFetchSettings;
-import io.zitipekko.actors.controller.oidc.TokenDurations;
+import io.zitipekko.actors.controller.settings.AddressRange;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
+import io.zitipekko.actors.controller.settings.TokenDurations;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertificateAuthority;

@@ -2,8 +2,7 @@ package io.zitipekko.api.http.answer;
 
 import static io.zitipekko.api.http.answer.LongAnswers.LONG;
 
-import io.zitipekko.api.http.server.ApiSettings;
-import io.zitipekko.api.http.server.Cors;
+import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.transport.memory.SharedMemory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

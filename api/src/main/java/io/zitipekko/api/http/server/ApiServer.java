@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.RequestPipeline;
 import io.zitipekko.api.http.RouteTable;
 import io.zitipekko.transport.tls.TlsPeer;

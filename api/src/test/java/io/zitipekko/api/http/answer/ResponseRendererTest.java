@@ -2,7 +2,7 @@ package io.zitipekko.api.http.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.api.http.server.ApiSettings;
+import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.server.HttpLimits;
 import io.zitipekko.transport.memory.SharedMemory;
 import java.io.ByteArrayInputStream;

@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.TestListener;
 import io.zitipekko.api.http.answer.ApiResponse;

@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.TestListener;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;

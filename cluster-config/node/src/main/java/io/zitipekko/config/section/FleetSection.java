@@ -1,6 +1,6 @@
 package io.zitipekko.config.section;
 
-import io.zitipekko.actors.controller.fleet.FleetSettings;
+import io.zitipekko.actors.controller.settings.FleetSettings;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.config.ConfigException;
 import java.util.Optional;

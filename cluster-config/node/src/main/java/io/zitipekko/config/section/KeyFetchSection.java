@@ -1,7 +1,7 @@
 package io.zitipekko.config.section;
 
-import io.zitipekko.actors.controller.login.external.AddressRange;
-import io.zitipekko.actors.controller.login.external.KeyFetchSettings;
+import io.zitipekko.actors.controller.settings.AddressRange;
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.zitipekko.config.section;
 
-import io.zitipekko.actors.controller.oidc.TokenDurations;
+import io.zitipekko.actors.controller.settings.TokenDurations;
 import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 import java.util.List;

@@ -16,7 +16,7 @@ import io.zitipekko.api.fabric.ClusterMembership;
 import io.zitipekko.api.fabric.SnapshotRoutes;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiRoutes;
-import io.zitipekko.api.http.server.ApiSettings;
+import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.server.HttpLimits;
 import io.zitipekko.api.metrics.ControllerMetrics;
 import io.zitipekko.api.metrics.MetricsRoutes;

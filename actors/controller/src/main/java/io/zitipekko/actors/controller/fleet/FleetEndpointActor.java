@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fleet;
 
+import io.zitipekko.actors.controller.settings.FleetSettings;
 import io.zitipekko.actors.fleet.FleetEndpoint;
 import io.zitipekko.actors.fleet.FleetStreams;
 import io.zitipekko.actors.fleet.FleetSystem;

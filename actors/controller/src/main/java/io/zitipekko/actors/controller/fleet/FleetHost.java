@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.settings.FleetSettings;
 import io.zitipekko.actors.fleet.FleetLifecycle;
 import io.zitipekko.actors.fleet.FleetSystem;
 import io.zitipekko.actors.fleet.FleetTls;

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fleet;
 
+import io.zitipekko.actors.controller.settings.FleetSettings;
 import io.zitipekko.actors.fleet.FleetSystem;
 import java.util.Optional;
 import java.util.stream.StreamSupport;

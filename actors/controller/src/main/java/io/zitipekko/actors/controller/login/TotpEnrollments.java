@@ -17,9 +17,6 @@ import java.util.concurrent.CompletionStage;
  * Thread-safe.
  */
 public interface TotpEnrollments {
-    /** Name of the network in authenticator apps, unless the node file contains another one. */
-    String DEFAULT_ISSUER = "openziti.io";
-
     /**
      * Creates an enrollment, which then waits for its first code. Fails with a
      * {@link io.zitipekko.actors.model.ModelException} of kind {@code NOT_UNIQUE} if the identity already has an

@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.oidc.login.Logins;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.session.SessionSettings;
 import io.zitipekko.actors.controller.session.token.TokenSessions;
+import io.zitipekko.actors.controller.settings.TokenDurations;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.token.SignedTokens;
 import java.security.cert.X509Certificate;

@@ -2,9 +2,9 @@ package io.zitipekko.actors.controller.session;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.login.NetworkCa;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
-import io.zitipekko.actors.controller.login.external.KeyFetchSettings;
+import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.actors.token.SigningKey;
@@ -93,7 +93,7 @@ public record SessionSettings(
                 trustedKeys,
                 authority,
                 enrollment,
-                TotpEnrollments.DEFAULT_ISSUER,
+                ControllerSettings.DEFAULT_TOTP_ISSUER,
                 KeyFetch.by(KeyFetchSettings.DEFAULT));
     }
 }

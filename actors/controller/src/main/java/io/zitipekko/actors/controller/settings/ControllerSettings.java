@@ -1,10 +1,6 @@
 package io.zitipekko.actors.controller.settings;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
-import io.zitipekko.actors.controller.fleet.FleetSettings;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
-import io.zitipekko.actors.controller.login.external.KeyFetchSettings;
-import io.zitipekko.actors.controller.oidc.TokenDurations;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import io.zitipekko.transport.identity.Identity;
@@ -55,6 +51,7 @@ public record ControllerSettings(
         Optional<FleetSettings> fleet)
         implements ControllerSettingsBuilder.With {
     public static final Duration DEFAULT_API_SESSION_TIMEOUT = Duration.ofMinutes(30);
+    public static final String DEFAULT_TOTP_ISSUER = "openziti.io";
 
     public ControllerSettings {
         Objects.requireNonNull(nodeId, "nodeId");
@@ -82,7 +79,7 @@ public record ControllerSettings(
                 NetworkTuning.DEFAULT,
                 version,
                 false,
-                TotpEnrollments.DEFAULT_ISSUER,
+                DEFAULT_TOTP_ISSUER,
                 KeyFetchSettings.DEFAULT,
                 TokenDurations.DEFAULT,
                 Optional.empty());

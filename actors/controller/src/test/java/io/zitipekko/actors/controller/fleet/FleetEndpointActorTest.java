@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.controller.settings.FleetSettings;
 import io.zitipekko.actors.fleet.FleetEndpoint;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.fleet.FleetStreams;

@@ -6,10 +6,10 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.login.NetworkCa;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.IdentityProvider;
 import io.zitipekko.actors.controller.oidc.OidcServices;
-import io.zitipekko.actors.controller.oidc.TokenDurations;
+import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.settings.TokenDurations;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Model;
@@ -129,7 +129,7 @@ public final class SessionWorld implements AutoCloseable {
                         .findFirst(),
                 authority,
                 EnrollmentSettings.of(List.of("tls:ctrl.test:6262")),
-                TotpEnrollments.DEFAULT_ISSUER,
+                ControllerSettings.DEFAULT_TOTP_ISSUER,
                 IdentityProvider.LOOPBACK);
         sessions = SessionServices.start(kit.system(), member, cluster, settings, events, Clock.systemUTC());
     }

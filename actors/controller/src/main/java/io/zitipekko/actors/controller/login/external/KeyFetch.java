@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.login.external;
 
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.transport.dial.NameResolver;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.login.external;
 
+import io.zitipekko.actors.controller.settings.AddressRange;
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -16,6 +16,8 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpServer;
+import io.zitipekko.actors.controller.settings.AddressRange;
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.transport.dial.NameResolver;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.zitipekko.actors.controller.settings.AddressRange;
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.transport.dial.NameResolver;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;

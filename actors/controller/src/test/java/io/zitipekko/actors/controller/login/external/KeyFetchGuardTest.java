@@ -2,6 +2,8 @@ package io.zitipekko.actors.controller.login.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.actors.controller.settings.AddressRange;
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;

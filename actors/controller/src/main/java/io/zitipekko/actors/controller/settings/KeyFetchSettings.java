@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.login.external;
+package io.zitipekko.actors.controller.settings;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;

@@ -1,6 +1,5 @@
-package io.zitipekko.api.http.server;
+package io.zitipekko.api.http.answer;
 
-import io.zitipekko.api.http.answer.ApiResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
-package io.zitipekko.api.http.server;
+package io.zitipekko.api.http;
 
+import io.zitipekko.api.http.server.HttpLimits;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.login.external;
+package io.zitipekko.actors.controller.settings;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;

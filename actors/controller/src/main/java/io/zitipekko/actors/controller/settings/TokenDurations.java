@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.oidc;
+package io.zitipekko.actors.controller.settings;
 
 import java.time.Duration;
 

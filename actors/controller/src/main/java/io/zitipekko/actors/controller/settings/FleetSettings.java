@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.fleet;
+package io.zitipekko.actors.controller.settings;
 
 import io.zitipekko.actors.fleet.FleetPort;
 
