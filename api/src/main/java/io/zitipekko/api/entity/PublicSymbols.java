@@ -1,6 +1,6 @@
 package io.zitipekko.api.entity;
 
-import io.zitipekko.actors.controller.fabric.TerminatorStatus;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Service;

@@ -3,7 +3,7 @@ package io.zitipekko.api.fabric;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.controller.fabric.CircuitStatus;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.api.entity.Lists;

@@ -8,7 +8,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.type.EntityTypes;
-import io.zitipekko.actors.model.view.Orphans;
+import io.zitipekko.actors.model.type.Orphans;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.Json;

@@ -2,8 +2,8 @@ package io.zitipekko.api.fabric;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.controller.fabric.LinkStatus;
-import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Fleet;
 import io.zitipekko.actors.model.id.RouterId;

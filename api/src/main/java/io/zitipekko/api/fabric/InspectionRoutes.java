@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.fabric.FabricDirectory.Inspection;
-import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.pattern.LinearPattern;

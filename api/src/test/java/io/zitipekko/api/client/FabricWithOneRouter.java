@@ -1,8 +1,8 @@
 package io.zitipekko.api.client;
 
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
-import io.zitipekko.actors.controller.fabric.RouterStatus;
-import io.zitipekko.actors.controller.fabric.TerminatorStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;

@@ -1,12 +1,12 @@
 package io.zitipekko.api.management;
 
-import io.zitipekko.actors.controller.fabric.CircuitStatus;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
-import io.zitipekko.actors.controller.fabric.LinkId;
-import io.zitipekko.actors.controller.fabric.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.fabric.OperatorCommand;
-import io.zitipekko.actors.controller.fabric.RouterStatus;
-import io.zitipekko.actors.controller.fabric.TerminatorStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouters;
 import io.zitipekko.actors.controller.fabric.control.tap.ControlTaps;

@@ -3,7 +3,7 @@ package io.zitipekko.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.zitipekko.actors.controller.raft.artery.PeerMessageSerializer;
+import io.zitipekko.actors.controller.raft.PeerMessageSerializer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;

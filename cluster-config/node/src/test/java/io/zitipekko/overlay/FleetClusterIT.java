@@ -3,7 +3,7 @@ package io.zitipekko.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;

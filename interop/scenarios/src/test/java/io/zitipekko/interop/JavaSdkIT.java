@@ -9,7 +9,7 @@ import static io.zitipekko.interop.SharedNetwork.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.actors.controller.fabric.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

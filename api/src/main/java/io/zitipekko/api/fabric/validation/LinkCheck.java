@@ -1,8 +1,8 @@
 package io.zitipekko.api.fabric.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.actors.controller.fabric.LinkId;
-import io.zitipekko.actors.controller.fabric.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.api.management.entity.ManagementContext;

@@ -1,7 +1,7 @@
 package io.zitipekko.api.management.router;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.Fleet;

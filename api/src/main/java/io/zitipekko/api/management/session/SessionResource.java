@@ -2,7 +2,7 @@ package io.zitipekko.api.management.session;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.MemoryCluster;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;

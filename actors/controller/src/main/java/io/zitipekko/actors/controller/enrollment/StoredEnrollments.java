@@ -28,7 +28,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.view.Orphans;
+import io.zitipekko.actors.model.type.Orphans;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.text.Cause;
 import java.time.Instant;

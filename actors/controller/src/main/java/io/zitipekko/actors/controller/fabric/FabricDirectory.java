@@ -1,5 +1,10 @@
 package io.zitipekko.actors.controller.fabric;
 
+import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.control.tap.ControlTaps;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;

@@ -1,5 +1,10 @@
 package io.zitipekko.actors.controller.fabric;
 
+import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkId;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;

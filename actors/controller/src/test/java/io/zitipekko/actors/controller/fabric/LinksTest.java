@@ -3,9 +3,11 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.event.fabric.LinkEvent;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
-import io.zitipekko.actors.controller.fabric.LinkStatus.State;
+import io.zitipekko.actors.controller.status.LinkStatus.State;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.controller.fabric.link.LinkReport;
 import io.zitipekko.actors.controller.fabric.link.Links;

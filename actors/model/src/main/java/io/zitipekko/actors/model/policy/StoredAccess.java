@@ -8,7 +8,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.SessionId;
 import io.zitipekko.actors.model.type.Sessions;
-import io.zitipekko.actors.model.view.Orphans;
+import io.zitipekko.actors.model.type.Orphans;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-/** The rights that policies grant: role expressions, the policy index and decisions. Does not use Pekko. */
+/** The rights that policies grant: the policy index and decisions. Does not use Pekko. */
 @NullMarked
 package io.zitipekko.actors.model.policy;
 

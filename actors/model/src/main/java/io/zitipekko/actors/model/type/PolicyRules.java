@@ -8,7 +8,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.policy.RoleExpression;
+import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.transport.text.Explanation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -13,7 +13,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.view.EntityTables;
-import io.zitipekko.actors.model.view.Orphans;
+import io.zitipekko.actors.model.type.Orphans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

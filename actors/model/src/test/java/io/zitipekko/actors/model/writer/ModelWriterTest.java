@@ -48,7 +48,7 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.Terminators;
-import io.zitipekko.actors.model.view.Orphans;
+import io.zitipekko.actors.model.type.Orphans;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;

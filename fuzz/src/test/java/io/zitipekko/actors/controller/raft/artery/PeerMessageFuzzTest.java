@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.raft.artery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.actors.controller.raft.PeerMessageSerializer;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.raft.CallId;

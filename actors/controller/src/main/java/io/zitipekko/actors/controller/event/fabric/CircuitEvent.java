@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.event.fabric;
 
 import io.zitipekko.actors.controller.event.Event;
-import io.zitipekko.actors.controller.fabric.CircuitSockets;
-import io.zitipekko.actors.controller.fabric.LinkId;
+import io.zitipekko.actors.controller.status.CircuitSockets;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.id.RouterId;
 import java.time.Duration;
 import java.time.Instant;

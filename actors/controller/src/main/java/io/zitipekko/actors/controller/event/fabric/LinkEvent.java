@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.event.fabric;
 
 import io.zitipekko.actors.controller.event.Event;
-import io.zitipekko.actors.controller.fabric.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkStatus;
 import java.time.Instant;
 
 /**

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.apisession;
 
 import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.RouterStatus.SyncStatus;
+import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -23,7 +23,7 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.Sessions;
-import io.zitipekko.actors.model.view.Orphans;
+import io.zitipekko.actors.model.type.Orphans;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.ServiceSessionClaims;
 import io.zitipekko.actors.token.ServiceSessionTokens;

@@ -2,10 +2,10 @@ package io.zitipekko.actors.controller.fabric.circuit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
-import io.zitipekko.actors.controller.fabric.CircuitSockets;
-import io.zitipekko.actors.controller.fabric.CircuitStatus;
+import io.zitipekko.actors.controller.status.CircuitSockets;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.LinkId;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;

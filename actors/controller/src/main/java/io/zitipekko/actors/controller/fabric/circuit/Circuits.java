@@ -1,9 +1,9 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.fabric.CircuitStatus;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.LinkId;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitReply;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;

@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.fabric.control;
 
 import com.google.protobuf.MessageLite;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
-import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.PolicyType;

@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.fabric.control;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.fabric.control.request.RouterRequests;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.entity.EdgeRouter;

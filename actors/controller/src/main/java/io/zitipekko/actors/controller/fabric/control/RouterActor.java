@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.fabric.control;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.RouterStatus.SyncStatus;
+import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;

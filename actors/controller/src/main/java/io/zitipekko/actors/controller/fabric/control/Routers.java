@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.fabric.control;
 
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
 import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
 import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.RouterStatus.SyncStatus;
+import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;

@@ -2,9 +2,9 @@ package io.zitipekko.actors.controller.fabric.link;
 
 import io.zitipekko.actors.controller.event.fabric.LinkEvent;
 import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.LinkId;
-import io.zitipekko.actors.controller.fabric.LinkStatus;
-import io.zitipekko.actors.controller.fabric.LinkStatus.State;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkStatus.State;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.channel.Lane;

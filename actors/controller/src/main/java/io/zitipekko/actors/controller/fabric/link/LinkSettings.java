@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.fabric.link;
 
-import io.zitipekko.actors.controller.fabric.LinkId;
+import io.zitipekko.actors.controller.status.LinkId;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.link;
 
-import io.zitipekko.actors.controller.fabric.LinkId;
-import io.zitipekko.actors.controller.fabric.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
 import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.fabric.path;
 
-import io.zitipekko.actors.controller.fabric.LinkId;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.id.RouterId;
 import java.util.List;
 

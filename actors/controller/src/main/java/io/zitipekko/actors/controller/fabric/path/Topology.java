@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.path;
 
-import io.zitipekko.actors.controller.fabric.LinkId;
-import io.zitipekko.actors.controller.fabric.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.id.RouterId;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.fabric.peer;
 
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.cluster.WireName;
-import io.zitipekko.actors.controller.fabric.LinkId;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.actors.controller.fabric.link.LinkSettings;
 import java.util.List;

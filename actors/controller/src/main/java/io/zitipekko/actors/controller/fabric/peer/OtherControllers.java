@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRecords;
 import io.zitipekko.actors.model.id.RouterId;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
-import io.zitipekko.actors.controller.fabric.RouterStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import java.math.BigInteger;

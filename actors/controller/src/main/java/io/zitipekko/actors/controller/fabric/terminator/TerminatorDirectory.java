@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.fabric.terminator;
 
-import io.zitipekko.actors.controller.fabric.TerminatorStatus;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Precedence;
@@ -9,7 +9,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.Terminators;
-import io.zitipekko.actors.model.view.Orphans;
+import io.zitipekko.actors.model.type.Orphans;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;

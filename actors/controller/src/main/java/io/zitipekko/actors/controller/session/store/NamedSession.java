@@ -6,7 +6,7 @@ import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Sessions;
-import io.zitipekko.actors.model.view.Orphans;
+import io.zitipekko.actors.model.type.Orphans;
 import io.zitipekko.actors.token.ServiceSessionClaims;
 import java.util.List;
 import java.util.Map;

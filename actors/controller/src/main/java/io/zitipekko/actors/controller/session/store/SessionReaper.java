@@ -19,7 +19,7 @@ import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.Sessions;
-import io.zitipekko.actors.model.view.Orphans;
+import io.zitipekko.actors.model.type.Orphans;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,10 +1,11 @@
 package io.zitipekko.actors.model.policy.index;
 
+import org.apache.pekko.cluster.Member;
 import io.vavr.collection.HashMap;
 import io.vavr.collection.HashSet;
 import io.vavr.collection.Set;
 import io.zitipekko.actors.model.Difference;
-import io.zitipekko.actors.model.policy.RoleExpression;
+import io.zitipekko.actors.model.entity.RoleExpression;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

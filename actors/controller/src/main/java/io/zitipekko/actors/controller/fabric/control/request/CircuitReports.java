@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.fabric.control.request;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.LinkId;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay.Kind;

@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.fabric.LinkId;
-import io.zitipekko.actors.controller.fabric.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.link.LinkReport;
 import io.zitipekko.actors.controller.fabric.link.Links;

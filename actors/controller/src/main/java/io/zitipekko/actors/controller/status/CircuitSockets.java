@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.fabric;
+package io.zitipekko.actors.controller.status;
 
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.PeerData;

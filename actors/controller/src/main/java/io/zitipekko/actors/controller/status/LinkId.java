@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.fabric;
+package io.zitipekko.actors.controller.status;
 
 import io.zitipekko.actors.model.id.EntityId;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.policy;
+package io.zitipekko.actors.model.entity;
 
 /** An entry in a policy's list of roles (protocol/06 section 5.1). */
 public sealed interface RoleExpression {

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.view;
+package io.zitipekko.actors.model.type;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -8,7 +8,6 @@ import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.Reference.OnTargetDeleted;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.type.EntityTypes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
