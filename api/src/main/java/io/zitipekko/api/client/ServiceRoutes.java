@@ -1,9 +1,9 @@
 package io.zitipekko.api.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.controller.posture.ReportedPostures;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.entity.Identity;

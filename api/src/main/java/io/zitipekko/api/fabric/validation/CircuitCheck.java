@@ -1,8 +1,8 @@
 package io.zitipekko.api.fabric.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.fabric.FabricDirectory.Inspection;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.api.management.entity.ManagementContext;
 import io.zitipekko.transport.management.proto.RouterCircuitDetail;

@@ -1,8 +1,8 @@
 package io.zitipekko.api.management.entity;
 
 import io.zitipekko.actors.model.entity.Entity;
-import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.api.http.RequestContext;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.query.Query;

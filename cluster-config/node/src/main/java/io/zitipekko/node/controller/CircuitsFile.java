@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
-import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
+import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;

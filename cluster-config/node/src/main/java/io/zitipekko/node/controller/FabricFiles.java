@@ -1,6 +1,6 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
+import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.zitipekko.node.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.event.EventBus;
-import io.zitipekko.actors.controller.fabric.circuit.CircuitRecords;
+import io.zitipekko.actors.controller.fabric.circuit.AccessUpdate;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitTable;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
-import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.link.LinkSettings;
-import io.zitipekko.actors.controller.fabric.peer.AccessUpdate;
+import io.zitipekko.actors.controller.fabric.peer.CircuitRecords;
+import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
 import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;

@@ -3,13 +3,13 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.MemoryCluster;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
-import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.FabricUpdate;
+import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.SyncRequest;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.writer.InMemoryModel;

@@ -72,17 +72,19 @@ public record Fabric(
             LongSupplier nanos) {
         FabricState state =
                 new FabricState(settings, model, cluster, events, clock, Tracer.ofNode(context.getSystem()));
-        CircuitRelay relay = new CircuitRelay(state, cluster);
-        RouterRelay routerRelay = new RouterRelay(state, cluster);
+        CircuitRelay relay = new CircuitRelay(state);
+        RouterRelay routerRelay = new RouterRelay(state);
         Invitation invitation = new Invitation();
         IdentityConnections connections = new IdentityConnections(events, clock);
-        ActorRef<Circuits.Command> circuits =
-                context.spawn(Circuits.create(state, sessions.dialAuthorizer()), "circuits");
-        ActorRef<Links.Command> links = context.spawn(Links.create(state, circuits), "links");
+        ActorRef<Circuits.Command> circuits = context.spawn(
+                Circuits.create(state, sessions.dialAuthorizer(), id -> state.terminators()
+                        .invalidate(id, clock)),
+                "circuits");
+        ActorRef<Links.Command> links = context.spawn(Links.create(state, Circuits.linkListener(circuits)), "links");
         ActorRef<DataModelPublisher.Command> dataModel =
                 context.spawn(DataModelPublisher.create(state, signingKeys, nanos), "data-model");
         ActorRef<ApiSessionPublisher.Command> apiSessions =
-                context.spawn(ApiSessionPublisher.create(state, sessions.serviceSessionTokens()), "api-sessions");
+                context.spawn(ApiSessionPublisher.create(model, sessions.serviceSessionTokens()), "api-sessions");
         ActorRef<DevicePosturePublisher.Command> postures = context.spawn(
                 DevicePosturePublisher.create(state, sessions.postures().reported()), "device-postures");
         ActorRef<Routers.Command> routers = context.spawn(
@@ -91,7 +93,7 @@ public record Fabric(
                         self -> ControlRequests.of(
                                 new RouterRequests(state, self),
                                 new LinkReports(links, new MetricsEvents(state)::reported),
-                                new CircuitReports(state, relay, circuits, links),
+                                new CircuitReports(state.others(), relay, circuits, links),
                                 new FabricTerminators(state, self),
                                 new HostedTerminators(state, sessions.dialAuthorizer(), self),
                                 new EdgeReports(
@@ -104,7 +106,7 @@ public record Fabric(
                         dataModel,
                         connections),
                 "routers");
-        context.spawn(FabricSharing.create(state, cluster, routers, links, circuits, apiSessions), "sharing");
+        context.spawn(FabricSharing.create(state, routers, links, circuits, apiSessions), "sharing");
         DialCounts dials = new DialCounts(events, clock.instant());
         context.getSystem()
                 .scheduler()

@@ -1,13 +1,13 @@
 package io.zitipekko.actors.controller.fabric;
 
-import io.zitipekko.actors.controller.status.TerminatorStatus;
-import io.zitipekko.actors.controller.status.RouterStatus;
-import io.zitipekko.actors.controller.status.CircuitStatus;
-import io.zitipekko.actors.controller.status.LinkStatus;
-import io.zitipekko.actors.controller.status.LinkId;
-import io.zitipekko.actors.controller.fabric.circuit.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.control.tap.ControlTaps;
+import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;

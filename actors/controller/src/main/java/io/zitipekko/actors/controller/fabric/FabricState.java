@@ -2,15 +2,20 @@ package io.zitipekko.actors.controller.fabric;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitContext;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitTable;
+import io.zitipekko.actors.controller.fabric.circuit.RemoteCircuits;
 import io.zitipekko.actors.controller.fabric.circuit.Unroutes;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouters;
+import io.zitipekko.actors.controller.fabric.control.ControlContext;
+import io.zitipekko.actors.controller.fabric.link.LinkContext;
 import io.zitipekko.actors.controller.fabric.link.LinkSettings;
 import io.zitipekko.actors.controller.fabric.link.LinkTable;
 import io.zitipekko.actors.controller.fabric.path.PresentTopology;
 import io.zitipekko.actors.controller.fabric.path.Topology;
 import io.zitipekko.actors.controller.fabric.peer.OtherControllers;
+import io.zitipekko.actors.controller.fabric.peer.PeerContext;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
 import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
@@ -18,19 +23,17 @@ import io.zitipekko.actors.controller.fabric.terminator.TerminatorDirectory;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.entity.EdgeRouter;
-import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.trace.Tracer;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The tables of the live fabric. The owning actors write them, and everybody may read them without locks. After a
- * change, the next reader builds the topology again.
+ * Holds the tables of the live fabric, which are read without locks. Each subpackage sees only its own context, so the
+ * compiler decides who may write what. After a change, the next reader rebuilds the topology.
  */
-public final class FabricState {
+final class FabricState implements LinkContext, CircuitContext, ControlContext, PeerContext {
     private final ControllerSettings settings;
     private final Model model;
     private final ControllerCluster cluster;
@@ -47,7 +50,7 @@ public final class FabricState {
             new PresentTopology(this::buildTopology, () -> links().links().size(), System::nanoTime);
     private final Tracer tracer;
 
-    public FabricState(
+    FabricState(
             ControllerSettings settings,
             Model model,
             ControllerCluster cluster,
@@ -61,90 +64,89 @@ public final class FabricState {
         this.clock = clock;
         this.linkSettings = new LinkSettings(clock);
         this.others = new OtherControllers(cluster);
-        this.unroutes = new Unroutes(routers, circuits, others, cluster, clock);
+        this.unroutes = new Unroutes(routers, circuits, others.circuits(), others, cluster, clock);
         this.tracer = tracer;
         DialCosts costs = new DialCosts(clock);
         this.terminators = new TerminatorDirectory(
                 model, new SoftTerminators(model, events, clock, costs), costs, new QuiescedRouters(clock));
     }
 
+    @Override
     public ControllerSettings settings() {
         return settings;
     }
 
+    @Override
     public Model model() {
         return model;
     }
 
-    /** The controllers of the network. */
+    @Override
     public ControllerCluster cluster() {
         return cluster;
     }
 
+    @Override
     public EventBus events() {
         return events;
     }
 
-    /** Whether the router is enrolled and enabled. */
-    public boolean trusts(RouterId router) {
-        return model.view()
-                .get(EdgeRouters.TYPE, router)
-                .filter(EdgeRouter::trusted)
-                .isPresent();
-    }
-
-    /** Whether SDKs may connect to the router. A router without an edge gets no API sessions. */
-    public boolean hasEdge(RouterId router) {
-        return model.view()
-                .get(EdgeRouters.TYPE, router)
-                .filter(known -> !known.transit())
-                .isPresent();
-    }
-
-    /** Records the part of this controller in dials. */
+    @Override
     public Tracer tracer() {
         return tracer;
     }
 
-    public Instant now() {
-        return clock.instant();
-    }
-
+    @Override
     public InstantSource clock() {
         return clock;
     }
 
+    @Override
     public ConnectedRouters routers() {
         return routers;
     }
 
+    @Override
     public LinkTable links() {
         return links;
     }
 
+    @Override
     public LinkSettings linkSettings() {
         return linkSettings;
     }
 
+    @Override
     public CircuitTable circuits() {
         return circuits;
     }
 
-    /** Removes circuits from routers. */
+    @Override
     public Unroutes unroutes() {
         return unroutes;
     }
 
+    @Override
     public TerminatorDirectory terminators() {
         return terminators;
     }
 
-    /** The knowledge of the other controllers. */
+    @Override
     public OtherControllers others() {
         return others;
     }
 
-    /** Reports a change of routers, costs or links. */
+    @Override
+    public RemoteCircuits remoteCircuits() {
+        return others.circuits();
+    }
+
+    @Override
+    public DialCosts dialCosts() {
+        return terminators.costs();
+    }
+
+    @Override
     public void topologyChanged() {
         topology.changed();
     }
@@ -153,7 +155,7 @@ public final class FabricState {
         topology.latencyChanged();
     }
 
-    /** The present topology. In a large network its latencies may be some seconds old. */
+    @Override
     public Topology topology() {
         return topology.get();
     }

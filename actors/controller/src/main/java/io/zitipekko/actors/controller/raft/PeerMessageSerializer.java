@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.raft;
 
-import io.zitipekko.actors.controller.raft.artery.RaftPeerActor;
 import io.zitipekko.actors.controller.raft.artery.RaftOperation;
+import io.zitipekko.actors.controller.raft.artery.RaftPeerActor;
 import io.zitipekko.actors.controller.raft.entry.LogChecksums;
 import io.zitipekko.actors.controller.raft.entry.ModelCodec;
 import io.zitipekko.actors.controller.raft.member.ControllersActor;

@@ -3,8 +3,8 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.type.EdgeRouters;

@@ -3,14 +3,14 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.controller.status.LinkStatus;
-import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.event.fabric.LinkEvent;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
-import io.zitipekko.actors.controller.status.LinkStatus.State;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.controller.fabric.link.LinkReport;
 import io.zitipekko.actors.controller.fabric.link.Links;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.LinkStatus.State;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.Fault;
@@ -201,8 +201,8 @@ class LinksTest {
         ActorTestKit kit = ActorTestKit.create(ManualTime.config());
         try {
             TestProbe<Circuits.Command> circuits = kit.createTestProbe();
-            ActorRef<Links.Command> links =
-                    kit.spawn(Links.create(((LiveFabricDirectory) network.directory()).state(), circuits.ref()));
+            ActorRef<Links.Command> links = kit.spawn(Links.create(
+                    ((LiveFabricDirectory) network.directory()).state(), Circuits.linkListener(circuits.ref())));
 
             links.tell(new Links.Reported(new RouterId("r1"), List.of(report), false));
             links.tell(new Links.Disconnected(new RouterId("r1")));

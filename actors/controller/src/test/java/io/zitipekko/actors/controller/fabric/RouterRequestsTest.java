@@ -3,11 +3,11 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.control.request.EdgeReports;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;

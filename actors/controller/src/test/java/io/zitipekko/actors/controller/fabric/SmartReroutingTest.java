@@ -3,9 +3,9 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.controller.status.LinkStatus;
-import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.ServiceBuilder;

@@ -3,12 +3,12 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.controller.status.TerminatorStatus;
-import io.zitipekko.actors.controller.status.LinkStatus;
-import io.zitipekko.actors.controller.status.LinkId;
 import com.google.protobuf.ByteString;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.session.DialDecision;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Identity;

@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -68,5 +69,22 @@ public record Terminator(
     public String toString() {
         return "Terminator[" + id + ", service " + serviceId + ", router " + routerId + ", " + binding + " " + address
                 + "]";
+    }
+
+    /** A copy with another cost and precedence. */
+    public Terminator withRank(int newCost, Precedence newPrecedence, Instant now) {
+        return new Terminator(
+                id,
+                meta.touched(now),
+                serviceId,
+                routerId,
+                binding,
+                address,
+                instanceId,
+                instanceSecret,
+                newCost,
+                newPrecedence,
+                peerData,
+                hostId);
     }
 }

@@ -2,12 +2,12 @@ package io.zitipekko.actors.controller.raft.artery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.controller.raft.PeerMessageSerializer;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.raft.CallId;
 import io.zitipekko.actors.controller.raft.ModelWriterActor;
 import io.zitipekko.actors.controller.raft.PeerMessage;
+import io.zitipekko.actors.controller.raft.PeerMessageSerializer;
 import io.zitipekko.actors.controller.raft.ProposalSender;
 import io.zitipekko.actors.controller.raft.entry.LogChecksums;
 import io.zitipekko.actors.controller.raft.member.ControllersActor;

@@ -1,8 +1,7 @@
 package io.zitipekko.actors.controller.fabric.apisession;
 
-import io.zitipekko.actors.controller.fabric.FabricState;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
@@ -22,8 +21,8 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
-import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.Orphans;
+import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.ServiceSessionClaims;
 import io.zitipekko.actors.token.ServiceSessionTokens;
@@ -111,9 +110,8 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
 
     private SoftReference<Encoded> encoded = new SoftReference<>(null);
 
-    public static Behavior<Command> create(FabricState state, ServiceSessionTokens tokens) {
-        Behavior<Command> behavior = Behaviors.setup(
-                context -> new ApiSessionPublisher(context, state.model().view(), tokens));
+    public static Behavior<Command> create(Model model, ServiceSessionTokens tokens) {
+        Behavior<Command> behavior = Behaviors.setup(context -> new ApiSessionPublisher(context, model.view(), tokens));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
     }
 

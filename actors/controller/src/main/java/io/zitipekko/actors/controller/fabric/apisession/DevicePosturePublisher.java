@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.apisession;
 
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.FabricContext;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.posture.ReportedPostures;
 import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.id.ApiSessionId;
@@ -40,7 +40,7 @@ public final class DevicePosturePublisher extends AbstractBehavior<DevicePosture
 
     private record PauseIsOver() implements Command {}
 
-    private final FabricState state;
+    private final FabricContext state;
     private final ReportedPostures postures;
     private final TimerScheduler<Command> timers;
     /** The sessions that routers have heard of during this pause. */
@@ -48,7 +48,7 @@ public final class DevicePosturePublisher extends AbstractBehavior<DevicePosture
     /** Those among them that have reported again. */
     private final Set<ApiSessionId> waiting = new LinkedHashSet<>();
 
-    public static Behavior<Command> create(FabricState state, ReportedPostures postures) {
+    public static Behavior<Command> create(FabricContext state, ReportedPostures postures) {
         Behavior<Command> behavior = Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> new DevicePosturePublisher(context, timers, state, postures)));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
@@ -57,7 +57,7 @@ public final class DevicePosturePublisher extends AbstractBehavior<DevicePosture
     private DevicePosturePublisher(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            FabricState state,
+            FabricContext state,
             ReportedPostures postures) {
         super(context);
         this.timers = timers;

@@ -1,9 +1,8 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
-import io.zitipekko.actors.controller.status.CircuitStatus;
-import io.zitipekko.actors.controller.fabric.FabricState;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.path.Path;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -37,7 +36,7 @@ final class Adoption {
      * @param ask completes with a router's circuits; empty without a usable answer
      */
     static CompletionStage<List<CircuitUpdate>> confirm(
-            FabricState state,
+            CircuitContext state,
             List<CircuitUpdate> orphans,
             boolean late,
             Function<RouterId, CompletionStage<Optional<RouterCircuits>>> ask) {
@@ -80,7 +79,7 @@ final class Adoption {
      * deleted, because only an owner ends the circuit then. Without other controllers, this one also owns a circuit that
      * goes on without it.
      */
-    private static boolean needsOwner(FabricState state, CircuitStatus status, Set<RouterId> silent) {
+    private static boolean needsOwner(CircuitContext state, CircuitStatus status, Set<RouterId> silent) {
         return !state.others().present()
                 || silent.stream()
                         .anyMatch(end ->
@@ -99,17 +98,17 @@ final class Adoption {
 
     /** Such a circuit must get no new route: with it, a router that has both ends would dial the host again. */
     private static boolean hasClosedEnd(RouterCircuits circuits, CircuitUpdate orphan, Instant now) {
-        return circuits.hasClosedEnd(orphan.toEnds().plan(), Instant.ofEpochMilli(orphan.createdAt()), now);
+        return circuits.hasClosedEnd(orphan.toPlan(), Instant.ofEpochMilli(orphan.createdAt()), now);
     }
 
-    private static void drop(FabricState state, CircuitUpdate orphan, boolean now) {
+    private static void drop(CircuitContext state, CircuitUpdate orphan, boolean now) {
         CircuitStatus status = orphan.toStatus();
         status.nodes().forEach(router -> state.unroutes().unroute(router, status.id(), now));
         state.circuits().tellClosed(status.id(), orphan.adoptions());
     }
 
     /** The actor of an adopted circuit. */
-    static Behavior<CircuitActor.Command> adopt(FabricState state, CircuitUpdate orphan) {
+    static Behavior<CircuitActor.Command> adopt(CircuitContext state, CircuitUpdate orphan) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Optional<CircuitDial> dial = orphan.toDial(state.model().view());
             if (dial.isEmpty()) {
@@ -123,9 +122,9 @@ final class Adoption {
             if (!state.circuits().reserve(id, entry)) {
                 return Behaviors.stopped();
             }
-            CircuitTable.Ends ends = orphan.toEnds();
+            CircuitTable.Ends ends = new CircuitTable.Ends(orphan.toPlan(), orphan.hostedBy());
             state.circuits().opened(entry, status, ends);
-            state.terminators().costs().circuitOpened(status.terminatorId());
+            state.dialCosts().circuitOpened(status.terminatorId());
             if (!isAsBefore(state, orphan.owner(), ends.plan().path())) {
                 context.getSelf().tell(CircuitActor.TakeOver.INSTANCE);
             }
@@ -139,7 +138,7 @@ final class Adoption {
      * Whether the routers need no new routes, because nobody else can have owned the circuit meanwhile. While one of them is
      * away, its links may still work, so the circuit goes on as if the controller had not restarted.
      */
-    private static boolean isAsBefore(FabricState state, String owner, Path path) {
+    private static boolean isAsBefore(CircuitContext state, String owner, Path path) {
         return !state.others().present()
                 && owner.equals(state.cluster().self())
                 && (path.nodes().stream()

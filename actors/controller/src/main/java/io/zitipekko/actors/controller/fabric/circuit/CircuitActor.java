@@ -2,18 +2,17 @@ package io.zitipekko.actors.controller.fabric.circuit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
-import io.zitipekko.actors.controller.status.CircuitSockets;
-import io.zitipekko.actors.controller.status.CircuitStatus;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitReply;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.path.Path;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.status.CircuitSockets;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Terminator;
@@ -127,7 +126,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private static final int LOOKS_AFTER_A_PAUSE = 5;
     private static final int LOOKS_FOR_SESSIONS = 20;
 
-    private final FabricState state;
+    private final CircuitContext state;
     private final TimerScheduler<Command> timers;
     private final ConnectedRouter ingress;
     private final Message request;
@@ -162,7 +161,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
      * @param arrived time at which the message arrived
      */
     static Behavior<Command> create(
-            FabricState state,
+            CircuitContext state,
             OpeningCircuits opening,
             ActorRef<Circuits.Command> parent,
             ConnectedRouter ingress,
@@ -172,7 +171,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     }
 
     private static Behavior<Command> create(
-            FabricState state,
+            CircuitContext state,
             OpeningCircuits opening,
             ActorRef<Circuits.Command> parent,
             ConnectedRouter ingress,
@@ -244,7 +243,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private CircuitActor(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            FabricState state,
+            CircuitContext state,
             ActorRef<Circuits.Command> parent,
             ConnectedRouter ingress,
             Message request,
@@ -314,7 +313,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         cost = chosen.cost();
         Terminator terminator = plan.terminator();
         // The terminator may be gone when the circuit is open. Its host's sessions must still count then.
-        hostedBy = state.terminators().soft().hostedBy(terminator.id());
+        hostedBy = state.terminators().hostedBy(terminator.id());
         tags = dial.tags(terminator);
         // Each attempt has its own time. Otherwise a silent router would use up that of the next one.
         Duration timeout = state.settings().network().routeTimeout();
@@ -413,7 +412,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         Terminator terminator = plan().terminator();
         boolean timedOut = failure.cause() == CircuitFailure.Cause.ROUTER_RESPONSE_TIMEOUT;
         if (timedOut || router.equals(terminator.routerId())) {
-            state.terminators().costs().dialFailed(terminator.id());
+            state.dialCosts().dialFailed(terminator.id());
         }
         boolean busy = failure.cause() == CircuitFailure.Cause.ROUTER_ERR_RESOURCES_NOT_AVAILABLE;
         if ((timedOut || busy) && router.equals(terminator.routerId())) {
@@ -504,8 +503,8 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 tags,
                 sockets);
         state.circuits().opened(entry, status, new CircuitTable.Ends(plan(), hostedBy));
-        state.terminators().costs().dialSucceeded(terminator.id());
-        state.terminators().costs().circuitOpened(terminator.id());
+        state.dialCosts().dialSucceeded(terminator.id());
+        state.dialCosts().circuitOpened(terminator.id());
         parent.tell(new Circuits.Settled(getContext().getSelf()));
         span.end();
         Behavior<Command> open = OpenCircuit.create(state, timers, entry, dial, plan(), status);

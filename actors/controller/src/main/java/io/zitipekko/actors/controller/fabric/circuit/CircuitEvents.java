@@ -1,11 +1,11 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
-import io.zitipekko.actors.controller.status.CircuitSockets;
-import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
+import io.zitipekko.actors.controller.status.CircuitSockets;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;

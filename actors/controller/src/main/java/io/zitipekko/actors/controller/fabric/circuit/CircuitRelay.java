@@ -3,11 +3,11 @@ package io.zitipekko.actors.controller.fabric.circuit;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.cluster.WireName;
-import io.zitipekko.actors.controller.fabric.FabricState;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Passes reports and commands about circuits to the controllers that own them. Routers of OpenZiti go on reporting to a
@@ -32,12 +32,12 @@ public final class CircuitRelay {
     @WireName("CircuitRelay$End")
     public record End(String circuit, boolean immediate) implements ControllerMessage {}
 
-    private final FabricState state;
+    private final CircuitContext state;
     private final ControllerCluster cluster;
 
-    public CircuitRelay(FabricState state, ControllerCluster cluster) {
+    public CircuitRelay(CircuitContext state) {
         this.state = state;
-        this.cluster = cluster;
+        this.cluster = state.cluster();
         cluster.receive(Report.class, (from, report) -> deliver(report));
         cluster.receive(End.class, (from, end) -> state.circuits()
                 .owner(new CircuitId(end.circuit()))
@@ -57,10 +57,19 @@ public final class CircuitRelay {
                 || toOwner(circuit, report);
     }
 
+    /** The circuit's actor, if this controller owns the circuit. */
+    public Optional<ActorRef<CircuitActor.Command>> owner(CircuitId circuit) {
+        return state.circuits().owner(circuit);
+    }
+
+    /** Whether a circuit that no controller knows may still be in use. */
+    public boolean mayMiss() {
+        return state.remoteCircuits().mayMiss(state.now());
+    }
+
     /** Ends a circuit that nobody has adopted yet. */
     private boolean endWithoutOwner(CircuitId circuit, boolean now) {
-        Optional<CircuitUpdate> orphan =
-                state.others().circuits().get(circuit).filter(news -> !isReached(news.owner()));
+        Optional<CircuitUpdate> orphan = state.remoteCircuits().get(circuit).filter(news -> !isReached(news.owner()));
         orphan.ifPresent(news -> {
             news.toStatus().nodes().forEach(router -> state.unroutes().unroute(router, circuit, now));
             state.circuits().tellClosed(circuit, news.adoptions());
@@ -75,8 +84,7 @@ public final class CircuitRelay {
 
     private boolean deliver(Report report) {
         RouterId router = new RouterId(report.router());
-        Optional<org.apache.pekko.actor.typed.ActorRef<CircuitActor.Command>> actor =
-                state.circuits().owner(new CircuitId(report.circuit()));
+        Optional<ActorRef<CircuitActor.Command>> actor = state.circuits().owner(new CircuitId(report.circuit()));
         actor.ifPresent(circuit -> circuit.tell(
                 switch (report.kind()) {
                     case FAULT -> new CircuitActor.ForwardFault(router);
@@ -92,7 +100,7 @@ public final class CircuitRelay {
     }
 
     private boolean toOwner(CircuitId circuit, ControllerMessage message) {
-        Optional<CircuitUpdate> known = state.others().circuits().get(circuit);
+        Optional<CircuitUpdate> known = state.remoteCircuits().get(circuit);
         known.ifPresent(news -> cluster.tell(news.owner(), message));
         return known.isPresent();
     }

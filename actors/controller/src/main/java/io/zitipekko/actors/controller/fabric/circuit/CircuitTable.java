@@ -1,9 +1,9 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
-import io.zitipekko.actors.controller.status.CircuitStatus;
-import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
@@ -249,7 +249,9 @@ public final class CircuitTable {
     }
 
     private static Optional<CircuitUpdate> news(Entry entry, String owner) {
-        return entry.status().flatMap(status -> entry.ends().map(ends -> CircuitUpdate.of(owner, entry, status, ends)));
+        return entry.status().flatMap(status -> entry.ends()
+                .map(ends ->
+                        CircuitUpdate.of(owner, entry.adoptions, entry.dial, status, ends.plan(), ends.hostedBy())));
     }
 
     /**

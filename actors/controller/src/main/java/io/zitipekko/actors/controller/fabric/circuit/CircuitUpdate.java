@@ -1,12 +1,11 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
-import io.zitipekko.actors.controller.status.CircuitStatus;
-import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.path.Path;
-import io.zitipekko.actors.controller.fabric.peer.AccessUpdate;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Precedence;
@@ -15,6 +14,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -60,13 +60,18 @@ public record CircuitUpdate(
         List<String> links,
         Map<String, String> tags) {
 
-    static CircuitUpdate of(String owner, CircuitTable.Entry entry, CircuitStatus status, CircuitTable.Ends ends) {
-        CircuitDial dial = entry.dial();
-        Terminator terminator = ends.plan().terminator();
+    static CircuitUpdate of(
+            String owner,
+            int adoptions,
+            CircuitDial dial,
+            CircuitStatus status,
+            RoutePlan plan,
+            Optional<SessionAccess> hostedBy) {
+        Terminator terminator = plan.terminator();
         return new CircuitUpdate(
                 status.id().value(),
                 owner,
-                entry.adoptions(),
+                adoptions,
                 status.createdAt().toEpochMilli(),
                 status.updatedAt().toEpochMilli(),
                 status.serviceId().value(),
@@ -79,16 +84,16 @@ public record CircuitUpdate(
                 terminator.binding(),
                 terminator.address(),
                 terminator.hostId() == null ? null : terminator.hostId().value(),
-                ends.hostedBy().map(AccessUpdate::of).orElse(null),
-                ends.plan().ingressAddress(),
-                ends.plan().egressAddress(),
+                hostedBy.map(AccessUpdate::of).orElse(null),
+                plan.ingressAddress(),
+                plan.egressAddress(),
                 status.nodes().stream().map(RouterId::value).toList(),
                 status.links().stream().map(LinkId::value).toList(),
                 status.tags());
     }
 
     /** Whether this is later news of the same circuit. */
-    boolean isAfter(CircuitUpdate other) {
+    public boolean isAfter(CircuitUpdate other) {
         if (adoptions != other.adoptions) {
             return adoptions > other.adoptions;
         }
@@ -150,7 +155,7 @@ public record CircuitUpdate(
                         Optional.of(circuitId())));
     }
 
-    CircuitTable.Ends toEnds() {
+    RoutePlan toPlan() {
         CircuitStatus status = toStatus();
         Terminator known = new Terminator(
                 status.terminatorId(),
@@ -165,10 +170,13 @@ public record CircuitUpdate(
                 Precedence.DEFAULT,
                 Map.of(),
                 host == null ? null : new IdentityId(host));
-        return new CircuitTable.Ends(
-                new RoutePlan(
-                        circuitId(), new Path(status.nodes(), status.links(), 0), known, ingressAddress, egressAddress),
-                Optional.ofNullable(hostRight).map(AccessUpdate::toRight));
+        return new RoutePlan(
+                circuitId(), new Path(status.nodes(), status.links(), 0), known, ingressAddress, egressAddress);
+    }
+
+    /** Empty for a terminator without an SDK. */
+    Optional<SessionAccess> hostedBy() {
+        return Optional.ofNullable(hostRight).map(AccessUpdate::toRight);
     }
 
     /** An estimate of its length in a message. */

@@ -1,26 +1,21 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.status.CircuitStatus;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitReply;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.fabric.path.Topology;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
-import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.Proposal;
-import io.zitipekko.actors.model.entity.Precedence;
-import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.LostAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.type.Terminators;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -41,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -75,7 +71,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     public record LinkLost(LinkId link) implements Command {}
 
     /** An operator changed the cost of this link. The circuits on it move if another path is cheaper now. */
-    public record CostChanged(LinkId link) implements Command {}
+    private record CostChanged(LinkId link) implements Command {}
 
     /** The model changed. */
     public record Committed(Model.Commit commit) implements Command {}
@@ -126,25 +122,52 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     /** Routers report circuits that have been idle for longer. */
     private static final Duration REPORTED_IDLE = Duration.ofMinutes(1);
 
-    private final FabricState state;
+    private final CircuitContext state;
     private final OpeningCircuits opening;
+    private final Consumer<TerminatorId> invalidate;
     private final TimerScheduler<Command> timers;
     /** The circuits that this controller is taking over. */
     private final Set<String> adopting = new HashSet<>();
     /** Whether a search for cheaper paths is under way. */
     private boolean searching;
 
-    public static Behavior<Command> create(FabricState state, DialAuthorizer authorizer) {
+    /** @param invalidate takes a terminator out of use that its router does not know */
+    public static Behavior<Command> create(
+            CircuitContext state, DialAuthorizer authorizer, Consumer<TerminatorId> invalidate) {
         Behavior<Command> behavior = Behaviors.setup(context -> Behaviors.withTimers(timers -> new Circuits(
-                context, timers, state, new OpeningCircuits(new CircuitAdmission(state.model(), authorizer)))));
+                context,
+                timers,
+                state,
+                new OpeningCircuits(new CircuitAdmission(state.model(), authorizer)),
+                invalidate)));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
     }
 
+    /** Passes the changes of links to this actor. */
+    public static Links.Listener linkListener(ActorRef<Command> circuits) {
+        return new Links.Listener() {
+            @Override
+            public void lost(LinkId link) {
+                circuits.tell(new LinkLost(link));
+            }
+
+            @Override
+            public void costChanged(LinkId link) {
+                circuits.tell(new CostChanged(link));
+            }
+        };
+    }
+
     private Circuits(
-            ActorContext<Command> context, TimerScheduler<Command> timers, FabricState state, OpeningCircuits opening) {
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            CircuitContext state,
+            OpeningCircuits opening,
+            Consumer<TerminatorId> invalidate) {
         super(context);
         this.state = state;
         this.opening = opening;
+        this.invalidate = invalidate;
         this.timers = timers;
         timers.startTimerWithFixedDelay(
                 Optimize.INSTANCE, state.settings().network().cycle());
@@ -213,7 +236,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
                 state.circuits().release(circuit.getKey(), circuit.getValue());
                 circuit.getValue().status().ifPresent(status -> {
                     status.nodes().forEach(r -> state.unroutes().unroute(r, status.id(), true));
-                    state.terminators().costs().circuitClosed(status.terminatorId());
+                    state.dialCosts().circuitClosed(status.terminatorId());
                 });
             }
         }
@@ -375,39 +398,14 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
         return this;
     }
 
-    /**
-     * Removes a soft terminator, and a configured one of an SDK or tunneler. Any other configured terminator gets the
-     * precedence {@code FAILED}, which makes it the last choice (protocol/03 section 8.4, code 1).
-     */
     private Behavior<Command> terminatorInvalid(TerminatorInvalid invalid) {
-        if (state.terminators().soft().remove(invalid.id())) {
-            return this;
-        }
-        Optional<Terminator> configured = state.model().view().get(Terminators.TYPE, invalid.id());
-        if (configured.isEmpty()) {
-            return this;
-        }
-        Terminator t = configured.get();
-        Change change = "edge".equals(t.binding()) || "tunnel".equals(t.binding())
-                ? new Change.Delete(Terminators.TYPE, t.id())
-                : new Change.Put<>(
-                        Terminators.TYPE,
-                        io.zitipekko.actors.controller.fabric.terminator.TerminatorDirectory.with(
-                                t, t.cost(), Precedence.FAILED, state.clock()),
-                        t);
-        state.model()
-                .propose(new Proposal(List.of(change), Proposal.Author.CONTROLLER))
-                .whenComplete((commit, failure) -> {
-                    if (failure != null) {
-                        LOG.warn("could not update invalid terminator {}: {}", t.id(), failure.getMessage());
-                    }
-                });
+        invalidate.accept(invalid.id());
         return this;
     }
 
     /** Starts the search in another thread. With hundreds of routers it takes seconds, and all dials start in this actor. */
     private Behavior<Command> optimize() {
-        state.terminators().costs().forgetIdle();
+        state.dialCosts().forgetIdle();
         state.unroutes()
                 .repeat(router ->
                         state.model().view().get(EdgeRouters.TYPE, router).isPresent());

@@ -1,11 +1,10 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
-import io.zitipekko.actors.controller.status.CircuitStatus;
-import io.zitipekko.actors.controller.fabric.FabricState;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.fabric.path.PathFinder;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Services;
@@ -46,7 +45,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
 
     private static final String TIMER = "reroute";
 
-    private final FabricState state;
+    private final CircuitContext state;
     private final TimerScheduler<CircuitActor.Command> timers;
     private final CircuitTable.Entry entry;
     private final CircuitDial dial;
@@ -67,7 +66,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
     private final Set<RouterId> awaited = new HashSet<>();
 
     static Behavior<CircuitActor.Command> create(
-            FabricState state,
+            CircuitContext state,
             TimerScheduler<CircuitActor.Command> timers,
             CircuitTable.Entry entry,
             CircuitDial dial,
@@ -78,7 +77,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
 
     private OpenCircuit(
             ActorContext<CircuitActor.Command> context,
-            FabricState state,
+            CircuitContext state,
             TimerScheduler<CircuitActor.Command> timers,
             CircuitTable.Entry entry,
             CircuitDial dial,
@@ -141,7 +140,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
     /** Leaves the routers alone: they belong to the new owner. */
     private Behavior<CircuitActor.Command> forget() {
         state.circuits().forget(status.id(), entry);
-        state.terminators().costs().circuitClosed(status.terminatorId());
+        state.dialCosts().circuitClosed(status.terminatorId());
         return Behaviors.stopped();
     }
 
@@ -313,7 +312,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
         }
         nodes.forEach(r -> state.unroutes().unroute(r, status.id(), now));
         state.circuits().release(status.id(), entry);
-        state.terminators().costs().circuitClosed(status.terminatorId());
+        state.dialCosts().circuitClosed(status.terminatorId());
         state.events().publish(CircuitEvents.of(state.now(), "deleted", status, dial, plan));
         return Behaviors.stopped();
     }

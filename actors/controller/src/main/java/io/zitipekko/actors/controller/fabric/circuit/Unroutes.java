@@ -3,9 +3,9 @@ package io.zitipekko.actors.controller.fabric.circuit;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.cluster.WireName;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouters;
-import io.zitipekko.actors.controller.fabric.peer.OtherControllers;
+import io.zitipekko.actors.controller.fabric.PeerView;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.router.RouterView;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.control.ControlContentType;
@@ -50,22 +50,25 @@ public final class Unroutes {
         }
     }
 
-    private final ConnectedRouters routers;
+    private final RouterView routers;
     private final CircuitTable circuits;
-    private final OtherControllers others;
+    private final RemoteCircuits remote;
+    private final PeerView others;
     private final ControllerCluster cluster;
     private final InstantSource clock;
     /** In the order of sending. */
     private final Map<RouterId, LinkedHashMap<CircuitId, Unsure>> unsure = new ConcurrentHashMap<>();
 
     public Unroutes(
-            ConnectedRouters routers,
+            RouterView routers,
             CircuitTable circuits,
-            OtherControllers others,
+            RemoteCircuits remote,
+            PeerView others,
             ControllerCluster cluster,
             InstantSource clock) {
         this.routers = routers;
         this.circuits = circuits;
+        this.remote = remote;
         this.others = others;
         this.cluster = cluster;
         this.clock = clock;
@@ -113,7 +116,7 @@ public final class Unroutes {
             unread.forEach((circuit, sent) -> {
                 if (sent.isUnderWay()
                         || circuits.get(circuit).isPresent()
-                        || others.circuits().get(circuit).isPresent()) {
+                        || remote.get(circuit).isPresent()) {
                     remember(router, circuit, sent);
                 } else {
                     unroute(router, circuit, sent.now());

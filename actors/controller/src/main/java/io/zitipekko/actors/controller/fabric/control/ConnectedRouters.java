@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.fabric.control;
 
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.router.RouterView;
 import io.zitipekko.actors.model.id.RouterId;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Holds at most one open control channel for each router (protocol/03 section 16, S13). Takes no lock and closes no
  * channel.
  */
-public final class ConnectedRouters {
+public final class ConnectedRouters implements RouterView {
     private final Map<RouterId, ConnectedRouter> byId = new ConcurrentHashMap<>();
-    private final RevokedRouters dismissals = new RevokedRouters();
+    private final RevokedRouters revoked = new RevokedRouters();
     private final Runnable onChange;
 
     /** @param onChange called after a router has connected or disconnected */
@@ -23,16 +25,17 @@ public final class ConnectedRouters {
         this.onChange = onChange;
     }
 
+    @Override
     public Optional<ConnectedRouter> get(RouterId id) {
         return Optional.ofNullable(byId.get(id)).filter(r -> !r.isClosed());
     }
 
     /** The routers that may not connect any more. */
-    RevokedRouters dismissals() {
-        return dismissals;
+    RevokedRouters revoked() {
+        return revoked;
     }
 
-    /** All connected routers. */
+    @Override
     public Collection<ConnectedRouter> all() {
         return Collections.unmodifiableCollection(byId.values());
     }
@@ -41,13 +44,13 @@ public final class ConnectedRouters {
      * Whether the router has a channel that is younger than {@code limit}. If so, a second one is refused before its
      * Result.
      */
-    public boolean connectedWithin(RouterId id, Duration limit, Instant now) {
+    boolean connectedWithin(RouterId id, Duration limit, Instant now) {
         return get(id).map(r -> r.status().connectedAt().plus(limit).isAfter(now))
                 .orElse(false);
     }
 
     /** Registers the channel. @return the open channel that prevents it; nothing has changed then */
-    public Optional<ConnectedRouter> register(ConnectedRouter router) {
+    Optional<ConnectedRouter> register(ConnectedRouter router) {
         ConnectedRouter now =
                 byId.compute(router.id(), (id, current) -> current == null || current.isClosed() ? router : current);
         if (now != router) {
@@ -58,7 +61,7 @@ public final class ConnectedRouters {
     }
 
     /** Removes exactly this channel. @return false if another one has replaced it */
-    public boolean unregister(ConnectedRouter router) {
+    boolean unregister(ConnectedRouter router) {
         boolean removed = byId.remove(router.id(), router);
         if (removed) {
             onChange.run();

@@ -2,10 +2,10 @@ package io.zitipekko.actors.controller.fabric.control;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.fabric.control.request.RouterRequests;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RouterId;
@@ -48,11 +48,11 @@ import org.apache.pekko.actor.typed.ActorRef;
 public final class ControlAcceptor implements ChannelAcceptor {
     private static final String MESH_TYPE = "ctrl.mesh";
 
-    private final FabricState state;
+    private final ControlContext state;
     private final ActorRef<Routers.Command> routers;
     private final TrustAnchors anchors;
 
-    public ControlAcceptor(FabricState state, ActorRef<Routers.Command> routers) {
+    public ControlAcceptor(ControlContext state, ActorRef<Routers.Command> routers) {
         this.state = state;
         this.routers = routers;
         this.anchors = TrustAnchors.of(state.settings().trust().caBundle());
@@ -134,7 +134,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
         }
         if (refusal.isPresent()) {
             return opensChannel(headers)
-                            && state.routers().dismissals().isDue(id, identity.fingerprint(), record(id), state.now())
+                            && state.routers().revoked().isDue(id, identity.fingerprint(), record(id), state.now())
                     ? new HelloAnswer.Accept("dismissed " + identity.fingerprint(), resultHeaders())
                     : new HelloAnswer.Drop(refusal.get());
         }
@@ -189,12 +189,11 @@ public final class ControlAcceptor implements ChannelAcceptor {
         }
         Optional<String> refusal = refusal(router.id(), router.peer());
         if (refusal.isPresent()) {
-            state.routers().dismissals().add(router.id(), router.peer().fingerprint(), state.now());
+            state.routers().revoked().add(router.id(), router.peer().fingerprint(), state.now());
             router.dismiss(ControlContentType.DATA_STATE_CHANGE_SET, Routers.disabled(router.id()), refusal.get());
             return new Refused();
         }
-        RouterChannelHandler handler = new RouterChannelHandler(state.routers(), routers);
-        handler.belongsTo(router);
+
         Optional<ConnectedRouter> older = state.routers().register(router);
         if (older.isPresent()) {
             // Close both. The router dials again and finds no other channel (protocol/03 section 6.2).
@@ -204,6 +203,11 @@ public final class ControlAcceptor implements ChannelAcceptor {
             channel.close("the router is still connected");
             return new Refused();
         }
+        RouterChannelHandler handler = new RouterChannelHandler(router, channel, reason -> {
+            // Do this here and not in the actor, because the router may reconnect immediately.
+            state.routers().unregister(router);
+            routers.tell(new Routers.Closed(router, reason));
+        });
         channel.pauseReading();
         routers.tell(new Routers.Opened(router, channel, handler));
         return handler;

@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.fabric.control;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
-import io.zitipekko.actors.controller.fabric.FabricState;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -33,7 +33,7 @@ public final class ControllerList {
     private ControllerList() {}
 
     /** The id of the cluster; empty while this controller is alone. */
-    static Optional<String> clusterId(FabricState state) {
+    static Optional<String> clusterId(ControlContext state) {
         ModelView view = state.model().view();
         return view.get(Controllers.TYPE, new ControllerId(state.cluster().self()))
                 .map(own -> view.timelineId());
@@ -44,7 +44,7 @@ public final class ControllerList {
      * do not connect again to a controller whose address they were not told. Ours need not be told, and earlier releases
      * of them would forget their other addresses.
      */
-    public static void send(FabricState state, ConnectedRouter router) {
+    public static void send(ControlContext state, ConnectedRouter router) {
         ModelView view = state.model().view();
         if (view.count(Controllers.TYPE) > 0) {
             router.send(Lane.DEFAULT, message(state.cluster(), view));
@@ -71,7 +71,7 @@ public final class ControllerList {
     }
 
     /** Sends the list to all routers if the commit changes it, or may have changed it. Does not block. */
-    public static void committed(FabricState state, Model.Commit commit) {
+    public static void committed(ControlContext state, Model.Commit commit) {
         if (!commit.gap()
                 && commit.changeSet().changes().stream().noneMatch(change -> change.type() == Controllers.TYPE)) {
             return;

@@ -2,9 +2,9 @@ package io.zitipekko.actors.controller.fabric.control;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Terminator;
@@ -35,6 +35,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A connected router. Greets it, handles the messages of its control channel in order, and has its terminators
@@ -42,6 +44,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * closes the channel, and the router connects again.
  */
 public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
+    private static final Logger LOG = LoggerFactory.getLogger(RouterActor.class);
+
     /** The messages of this actor. */
     sealed interface Command {}
 
@@ -79,14 +83,14 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     /** A terminator that the router must confirm. */
     private record Pending(long marker, boolean postCreate, Instant dueAt) {}
 
-    private final FabricState state;
+    private final ControlContext state;
     private final ConnectedRouter router;
     private final ControlRequests requests;
     private final Map<TerminatorId, Pending> unvalidated = new LinkedHashMap<>();
     private long lastMarker;
     private Instant helloDue;
 
-    static Behavior<Command> create(FabricState state, ConnectedRouter router, ControlRequests requests) {
+    static Behavior<Command> create(ControlContext state, ConnectedRouter router, ControlRequests requests) {
         return Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> new RouterActor(context, timers, state, router, requests).greet()));
     }
@@ -94,7 +98,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     private RouterActor(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            FabricState state,
+            ControlContext state,
             ConnectedRouter router,
             ControlRequests requests) {
         super(context);
@@ -170,13 +174,13 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     private void handle(Message message) {
         Optional<ControlRequests.Handler> handler = requests.handler(message.contentType());
         if (handler.isEmpty()) {
-            getContext().getLog().debug("{}: content type {} is not handled", router, message.contentType());
+            LOG.debug("{}: content type {} is not handled", router, message.contentType());
             return;
         }
         try {
             handler.get().handle(router, message);
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            getContext().getLog().debug("{}: {} cannot be decoded: {}", router, message, e.getMessage());
+            LOG.debug("{}: {} cannot be decoded: {}", router, message, e.getMessage());
         }
     }
 
@@ -253,7 +257,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
                     .propose(new Proposal(invalid, Proposal.Author.CONTROLLER))
                     .whenComplete((commit, failure) -> {
                         if (failure != null) {
-                            Routers.LOG.warn(
+                            LOG.warn(
                                     "{}: could not remove {} invalid terminators: {}",
                                     router,
                                     invalid.size(),
@@ -265,14 +269,12 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     }
 
     private void remove(TerminatorId id, RouterTerminatorState answer, List<Change> invalid) {
-        getContext()
-                .getLog()
-                .info(
-                        "{}: removed terminator {}, which the router reports as invalid ({} {})",
-                        router,
-                        id,
-                        answer.getReason(),
-                        answer.getDetail());
+        LOG.info(
+                "{}: removed terminator {}, which the router reports as invalid ({} {})",
+                router,
+                id,
+                answer.getReason(),
+                answer.getDetail());
         if (!state.terminators().soft().remove(id)
                 && state.model()
                         .view()

@@ -1,10 +1,12 @@
 package io.zitipekko.actors.controller.fabric.control;
 
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelHandler;
 import io.zitipekko.transport.channel.Message;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Objects;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
@@ -13,21 +15,18 @@ import org.jspecify.annotations.Nullable;
  * the few messages on their way wait here.
  */
 final class RouterChannelHandler implements ChannelHandler {
-    private final ConnectedRouters routers;
-    private final ActorRef<Routers.Command> registry;
+    private final ConnectedRouter router;
+    private final ReadThrottle throttle;
+    private final Consumer<String> onClosed;
     private final Object lock = new Object();
     private final Deque<RouterActor.Command> early = new ArrayDeque<>();
     private volatile @Nullable ActorRef<RouterActor.Command> actor;
-    private volatile @Nullable ConnectedRouter router;
 
-    RouterChannelHandler(ConnectedRouters routers, ActorRef<Routers.Command> registry) {
-        this.routers = routers;
-        this.registry = registry;
-    }
-
-    /** Sets the router. The thread that opens the channel calls this before the channel can close. */
-    void belongsTo(ConnectedRouter connected) {
-        router = connected;
+    /** @param onClosed gets the reason when the channel has closed */
+    RouterChannelHandler(ConnectedRouter router, Channel channel, Consumer<String> onClosed) {
+        this.router = router;
+        this.throttle = new ReadThrottle(channel);
+        this.onClosed = onClosed;
     }
 
     void attach(ActorRef<RouterActor.Command> newActor) {
@@ -54,24 +53,15 @@ final class RouterChannelHandler implements ChannelHandler {
 
     @Override
     public void onMessage(Message message) {
-        ConnectedRouter from = router;
-        if (from != null && from.isDismissed()) {
-            return;
+        if (!router.isDismissed()) {
+            throttle.arrived(message);
+            tell(new RouterActor.Received(message, () -> throttle.handled(message)));
         }
-        if (from == null) {
-            tell(new RouterActor.Received(message, () -> {}));
-            return;
-        }
-        from.inflow().arrived(message);
-        tell(new RouterActor.Received(message, () -> from.inflow().handled(message)));
     }
 
     @Override
     public void onClosed(String reason) {
-        ConnectedRouter closed = Objects.requireNonNull(router);
-        // Do this here and not in the actor, because the router may reconnect immediately.
-        routers.unregister(closed);
+        onClosed.accept(reason);
         tell(RouterActor.ChannelClosed.INSTANCE);
-        registry.tell(new Routers.Closed(closed, reason));
     }
 }

@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.fabric.control;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.cluster.WireName;
-import io.zitipekko.actors.controller.fabric.FabricState;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.transport.channel.Lane;
@@ -53,15 +53,15 @@ public final class RouterRelay {
         }
     }
 
-    private final FabricState state;
+    private final ControlContext state;
     private final ControllerCluster cluster;
     private final Map<Long, CompletableFuture<Message>> waiting = new ConcurrentHashMap<>();
     /** Begins with the time, so that no late answer from before a restart fits. */
     private final AtomicLong number;
 
-    public RouterRelay(FabricState state, ControllerCluster cluster) {
+    public RouterRelay(ControlContext state) {
         this.state = state;
-        this.cluster = cluster;
+        this.cluster = state.cluster();
         this.number = new AtomicLong(state.clock().millis() << 16);
         cluster.receive(Question.class, this::passOn);
         cluster.receive(Answer.class, (from, answer) -> answered(answer));

@@ -1,14 +1,14 @@
 package io.zitipekko.actors.controller.fabric.control;
 
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.datamodel.DataModelPublisher;
 import io.zitipekko.actors.controller.fabric.link.Links;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.entity.EdgeRouter;
@@ -95,7 +95,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
     /** The most terminators that are named in the log after one change. */
     private static final int MOST_LOGGED = 10;
 
-    private final FabricState state;
+    private final ControlContext state;
     private final ControlRequests requests;
     private final ActorRef<Links.Command> links;
     private final ActorRef<Circuits.Command> circuits;
@@ -106,7 +106,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
 
     /** @param requests creates the handlers for this actor's reference */
     public static Behavior<Command> create(
-            FabricState state,
+            ControlContext state,
             Function<ActorRef<Command>, ControlRequests> requests,
             ActorRef<Links.Command> links,
             ActorRef<Circuits.Command> circuits,
@@ -127,7 +127,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
 
     private Routers(
             ActorContext<Command> context,
-            FabricState state,
+            ControlContext state,
             ControlRequests requests,
             ActorRef<Links.Command> links,
             ActorRef<Circuits.Command> circuits,
@@ -409,7 +409,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         Optional<ConnectedRouter> connected = state.routers()
                 .get(id)
                 .filter(router -> !isEnrolled(id, router.peer().fingerprint()));
-        state.routers().dismissals().add(id, withdrawn, connected.isPresent() ? state.now() : null);
+        state.routers().revoked().add(id, withdrawn, connected.isPresent() ? state.now() : null);
         distrust(id);
         connected.ifPresent(router -> {
             // This is the last message. A correct router then also disconnects its SDKs, which no controller can

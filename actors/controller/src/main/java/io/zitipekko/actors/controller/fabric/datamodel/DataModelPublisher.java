@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
-import io.zitipekko.actors.controller.fabric.FabricState;
+import io.zitipekko.actors.controller.fabric.FabricContext;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Controller;
@@ -110,7 +110,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
 
     private record NotEncoded(DataModelSnapshot.Form form, String reason) implements Command {}
 
-    private final FabricState state;
+    private final FabricContext state;
     private final SigningKeys signingKeys;
     private final LongSupplier nanos;
     private final TimerScheduler<Command> timers;
@@ -145,7 +145,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
     private ModelView view;
 
     /** @param nanos a clock like {@link System#nanoTime} */
-    public static Behavior<Command> create(FabricState state, SigningKeys signingKeys, LongSupplier nanos) {
+    public static Behavior<Command> create(FabricContext state, SigningKeys signingKeys, LongSupplier nanos) {
         Behavior<Command> behavior = Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> new DataModelPublisher(context, timers, state, signingKeys, nanos)));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
@@ -154,7 +154,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
     private DataModelPublisher(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            FabricState state,
+            FabricContext state,
             SigningKeys signingKeys,
             LongSupplier nanos) {
         super(context);

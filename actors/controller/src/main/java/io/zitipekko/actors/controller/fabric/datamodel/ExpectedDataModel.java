@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.fabric.datamodel;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
-import io.zitipekko.actors.controller.fabric.FabricState;
+import io.zitipekko.actors.controller.fabric.FabricContext;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.token.SigningKeys;
@@ -24,12 +24,12 @@ public final class ExpectedDataModel {
     private static final int FIX_FIELD = 2;
     private static final byte[] FIX = {FIX_FIELD << 3 | WireFormat.WIRETYPE_VARINT, 1};
 
-    private final FabricState state;
+    private final FabricContext state;
     private final SigningKeys signingKeys;
     /** A validation asks one router after the other, so the last snapshot is used again while the model stays the same. */
     private SoftReference<@Nullable DataModelSnapshot> last = new SoftReference<>(null);
 
-    public ExpectedDataModel(FabricState state, SigningKeys signingKeys) {
+    public ExpectedDataModel(FabricContext state, SigningKeys signingKeys) {
         this.state = state;
         this.signingKeys = signingKeys;
     }

@@ -1,11 +1,9 @@
 package io.zitipekko.actors.controller.fabric.link;
 
 import io.zitipekko.actors.controller.event.fabric.LinkEvent;
-import io.zitipekko.actors.controller.fabric.FabricState;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.LinkStatus.State;
-import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.control.ControlContentType;
@@ -91,10 +89,10 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
 
     private static final Duration LARGEST_LATENCY = Duration.ofDays(1);
 
-    private final FabricState state;
+    private final LinkContext state;
     private final TimerScheduler<Command> timers;
     private final ActorRef<Links.Command> links;
-    private final ActorRef<Circuits.Command> circuits;
+    private final Links.Listener listener;
     private final LinkId id;
     private final RouterId source;
     private LinkReport report;
@@ -108,28 +106,28 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
     private int notMeasured;
 
     static Behavior<Command> create(
-            FabricState state,
+            LinkContext state,
             ActorRef<Links.Command> links,
-            ActorRef<Circuits.Command> circuits,
+            Links.Listener listener,
             RouterId source,
             LinkReport report) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new LinkActor(context, timers, state, links, circuits, source, report).begin()));
+                timers -> new LinkActor(context, timers, state, links, listener, source, report).begin()));
     }
 
     private LinkActor(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            FabricState state,
+            LinkContext state,
             ActorRef<Links.Command> links,
-            ActorRef<Circuits.Command> circuits,
+            Links.Listener listener,
             RouterId source,
             LinkReport report) {
         super(context);
         this.state = state;
         this.timers = timers;
         this.links = links;
-        this.circuits = circuits;
+        this.listener = listener;
         this.id = report.id();
         this.source = source;
         this.report = report;
@@ -219,7 +217,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
     private void fail(State newState, String reason) {
         linkState = newState;
         show();
-        circuits.tell(new Circuits.LinkLost(id));
+        listener.lost(id);
         timers.startSingleTimer(Expired.INSTANCE, KEEP_FAILED);
         publish(newState == State.DUPLICATE ? "duplicate" : "fault", reason);
     }
@@ -292,9 +290,9 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
         show();
         LinkStatus now = status();
         if (before.usable() && !now.usable()) {
-            circuits.tell(new Circuits.LinkLost(id));
+            listener.lost(id);
         } else if (now.usable() && now.staticCost() != before.staticCost()) {
-            circuits.tell(new Circuits.CostChanged(id));
+            listener.costChanged(id);
         }
         return this;
     }
@@ -308,7 +306,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
     /** Removes the link. Not called when the node stops, because circuits must survive that. */
     private Behavior<Command> gone(String reason) {
         state.links().remove(id);
-        circuits.tell(new Circuits.LinkLost(id));
+        listener.lost(id);
         publish("routerLinkRemoved", reason);
         links.tell(new Links.Gone(id, getContext().getSelf()));
         return Behaviors.receive(Command.class)

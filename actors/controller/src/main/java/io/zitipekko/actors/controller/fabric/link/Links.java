@@ -1,9 +1,7 @@
 package io.zitipekko.actors.controller.fabric.link;
 
-import io.zitipekko.actors.controller.fabric.FabricState;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
-import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.model.id.RouterId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,6 +25,15 @@ import org.jspecify.annotations.Nullable;
 public final class Links extends AbstractBehavior<Links.Command> {
     /** Limit on the links of one router. */
     public static final int MAX_PER_ROUTER = 10_000;
+
+    /** Hears of the changes that concern circuits. It must not block. */
+    public interface Listener {
+        /** The link is no longer usable. */
+        void lost(LinkId link);
+
+        /** An operator has changed its cost. */
+        void costChanged(LinkId link);
+    }
 
     /** Messages of this actor. */
     public sealed interface Command {}
@@ -75,8 +82,8 @@ public final class Links extends AbstractBehavior<Links.Command> {
 
     private record Known(RouterId source, RouterId dest, ActorRef<LinkActor.Command> actor) {}
 
-    private final FabricState state;
-    private final ActorRef<Circuits.Command> circuits;
+    private final LinkContext state;
+    private final Listener listener;
     private final Map<LinkId, Known> links = new HashMap<>();
     /** The links that each router dialed. A network of 400 routers has 80,000 links. */
     private final Map<RouterId, Set<LinkId>> dialed = new HashMap<>();
@@ -85,15 +92,15 @@ public final class Links extends AbstractBehavior<Links.Command> {
     /** Reported links with routers that the model does not contain yet, by the routers that dialed them. */
     private final Map<RouterId, Map<LinkId, LinkReport>> early = new HashMap<>();
 
-    public static Behavior<Command> create(FabricState state, ActorRef<Circuits.Command> circuits) {
-        Behavior<Command> behavior = Behaviors.setup(context -> new Links(context, state, circuits));
+    public static Behavior<Command> create(LinkContext state, Listener listener) {
+        Behavior<Command> behavior = Behaviors.setup(context -> new Links(context, state, listener));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
     }
 
-    private Links(ActorContext<Command> context, FabricState state, ActorRef<Circuits.Command> circuits) {
+    private Links(ActorContext<Command> context, LinkContext state, Listener listener) {
         super(context);
         this.state = state;
-        this.circuits = circuits;
+        this.listener = listener;
     }
 
     @Override
@@ -141,7 +148,7 @@ public final class Links extends AbstractBehavior<Links.Command> {
                 link.actor().tell(new LinkActor.Reported(source, report));
             } else if (known++ < MAX_PER_ROUTER && !report.dest().equals(source)) {
                 ActorRef<LinkActor.Command> actor = getContext()
-                        .spawnAnonymous(LinkActor.create(state, getContext().getSelf(), circuits, source, report));
+                        .spawnAnonymous(LinkActor.create(state, getContext().getSelf(), listener, source, report));
                 links.put(report.id(), new Known(source, report.dest(), actor));
                 dialed.computeIfAbsent(source, id -> new HashSet<>()).add(report.id());
                 accepted.computeIfAbsent(report.dest(), id -> new HashSet<>()).add(report.id());
@@ -243,7 +250,7 @@ public final class Links extends AbstractBehavior<Links.Command> {
         if (!links.containsKey(ended.link()) && state.links().links().containsKey(ended.link())) {
             // The actor failed before it could report the end of its link.
             state.links().remove(ended.link());
-            circuits.tell(new Circuits.LinkLost(ended.link()));
+            listener.lost(ended.link());
         }
         return this;
     }

@@ -2,8 +2,6 @@ package io.zitipekko.actors.controller.fabric.peer;
 
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.circuit.CircuitRecords;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -48,7 +46,7 @@ final class CircuitSharing {
     /** A controller that started so much earlier went on during this one's restart. Clocks may differ. */
     private static final Duration EARLIER = Duration.ofSeconds(30);
 
-    private final FabricState state;
+    private final PeerContext state;
     private final ControllerCluster cluster;
     private final ActorRef<Circuits.Command> circuits;
     private final CircuitRecords records;
@@ -67,9 +65,9 @@ final class CircuitSharing {
     private Instant foundClosed;
     private boolean offered;
 
-    CircuitSharing(FabricState state, ControllerCluster cluster, ActorRef<Circuits.Command> circuits) {
+    CircuitSharing(PeerContext state, ActorRef<Circuits.Command> circuits) {
         this.state = state;
-        this.cluster = cluster;
+        this.cluster = state.cluster();
         this.circuits = circuits;
         this.records = state.others().circuits();
         this.started = state.now();

@@ -2,7 +2,6 @@ package io.zitipekko.actors.controller.fabric.peer;
 
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.fabric.FabricState;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.controller.fabric.control.Routers;
@@ -77,7 +76,7 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
     private static final Duration OUTDATED = Duration.ofSeconds(10);
     private static final Duration CLOSE_AGAIN = Duration.ofMinutes(5);
 
-    private final FabricState state;
+    private final PeerContext state;
     private final ControllerCluster cluster;
     private final OtherControllers others;
     private final CircuitSharing circuits;
@@ -90,16 +89,15 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
     private @Nullable Instant outdatedSince;
 
     public static Behavior<Command> create(
-            FabricState state,
-            ControllerCluster cluster,
+            PeerContext state,
             ActorRef<Routers.Command> routers,
             ActorRef<Links.Command> links,
             ActorRef<Circuits.Command> circuits,
             ActorRef<ApiSessionPublisher.Command> apiSessions) {
         Behavior<Command> behavior = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            CircuitSharing sharing = new CircuitSharing(state, cluster, circuits);
-            ReceivedUpdates heard = new ReceivedUpdates(state, cluster, routers, links, apiSessions, sharing);
-            return new FabricSharing(context, timers, state, cluster, heard, sharing);
+            CircuitSharing sharing = new CircuitSharing(state, circuits);
+            ReceivedUpdates heard = new ReceivedUpdates(state, routers, links, apiSessions, sharing);
+            return new FabricSharing(context, timers, state, heard, sharing);
         }));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
     }
@@ -107,16 +105,15 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
     private FabricSharing(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
-            FabricState state,
-            ControllerCluster cluster,
+            PeerContext state,
             ReceivedUpdates heard,
             CircuitSharing circuits) {
         super(context);
         this.state = state;
-        this.cluster = cluster;
+        this.cluster = state.cluster();
         this.others = state.others();
         this.circuits = circuits;
-        this.own = new UpdatePublisher(state, cluster, circuits);
+        this.own = new UpdatePublisher(state, circuits);
         this.heard = heard;
         this.timers = timers;
         this.started = state.now();

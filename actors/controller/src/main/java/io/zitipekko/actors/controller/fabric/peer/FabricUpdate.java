@@ -2,9 +2,9 @@ package io.zitipekko.actors.controller.fabric.peer;
 
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.cluster.WireName;
-import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.actors.controller.fabric.link.LinkSettings;
+import io.zitipekko.actors.controller.status.LinkId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.fabric.PeerView;
 import io.zitipekko.actors.controller.status.RouterStatus;
-import io.zitipekko.actors.controller.fabric.circuit.CircuitRecords;
 import io.zitipekko.actors.model.id.RouterId;
 import java.time.Duration;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ import org.apache.pekko.Done;
  * something that they know. {@link FabricSharing} writes it, and everybody may read it without locks. Without other
  * controllers, this one knows everything.
  */
-public final class OtherControllers {
+public final class OtherControllers implements PeerView {
     /** The changes of the model that a leader has accepted are known here so much later. */
     private static final long SURE_AFTER_MILLIS = 5_000;
 
@@ -48,36 +48,27 @@ public final class OtherControllers {
         this.settling = present;
     }
 
-    /** Whether the network has other controllers. */
+    @Override
     public boolean present() {
         return present;
     }
 
-    /**
-     * Whether this controller may not know yet which terminators, routers and links there are. Then "there is none" is
-     * no answer.
-     */
+    @Override
     public boolean settling() {
         return settling;
     }
 
-    /**
-     * Whether this controller hears the leader, or leads, or has no others. Otherwise others may decide about the same
-     * circuits and sessions.
-     */
+    @Override
     public boolean followed() {
         return !present || cluster.leader().isPresent();
     }
 
-    /**
-     * Whether another controller may open a circuit that this one cannot. This one may be cut off from the others and have an
-     * old state, or a router may be connected to the others only.
-     */
+    @Override
     public boolean mayDoMore() {
         return present && (lacksRouters || !upToDate());
     }
 
-    /** Whether this controller hears the leader, and is not still catching up with it. */
+    @Override
     public boolean upToDate() {
         return followed()
                 && cluster.members().stream()
@@ -85,19 +76,15 @@ public final class OtherControllers {
                         .allMatch(member -> member.behind().compareTo(A_MOMENT) < 0);
     }
 
-    /**
-     * Runs a judgement about something that is not known here, as soon as this controller must know it: at once if it is
-     * the only one. The judgement must look again. Without a leader, or while this controller is still catching up, there
-     * is none, because others may know more.
-     */
-    public void whenSure(Runnable judgement) {
+    @Override
+    public void whenSure(Runnable decision) {
         if (!present) {
-            judgement.run();
+            decision.run();
             return;
         }
         LATER.execute(() -> {
             if (upToDate()) {
-                judgement.run();
+                decision.run();
             }
         });
     }
@@ -116,7 +103,7 @@ public final class OtherControllers {
         return circuits;
     }
 
-    /** A router that is connected to another controller, if possible as one that knows its addresses sees it. */
+    @Override
     public Optional<RouterStatus> router(RouterId id) {
         return routers.values().stream()
                 .map(ofOne -> ofOne.get(id))
@@ -124,7 +111,7 @@ public final class OtherControllers {
                 .max(Comparator.comparing(status -> !status.supportedProtocols().isEmpty()));
     }
 
-    /** A controller to which the router is connected. */
+    @Override
     public Optional<String> controllerOf(RouterId router) {
         return routers.entrySet().stream()
                 .filter(ofOne -> ofOne.getValue().containsKey(router))

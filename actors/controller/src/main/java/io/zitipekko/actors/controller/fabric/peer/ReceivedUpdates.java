@@ -2,13 +2,12 @@ package io.zitipekko.actors.controller.fabric.peer;
 
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.control.Routers;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators.Announced;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
@@ -55,7 +54,7 @@ final class ReceivedUpdates {
     /** Terminators that were told by a controller whose model was ahead of this one's. */
     private record Unchecked(long modelIndex, List<TerminatorId> ids) {}
 
-    private final FabricState state;
+    private final PeerContext state;
     private final ControllerCluster cluster;
     private final OtherControllers others;
     private final ActorRef<Routers.Command> routers;
@@ -68,14 +67,13 @@ final class ReceivedUpdates {
     private boolean sessionsLackOwner;
 
     ReceivedUpdates(
-            FabricState state,
-            ControllerCluster cluster,
+            PeerContext state,
             ActorRef<Routers.Command> routers,
             ActorRef<Links.Command> links,
             ActorRef<ApiSessionPublisher.Command> apiSessions,
             CircuitSharing circuits) {
         this.state = state;
-        this.cluster = cluster;
+        this.cluster = state.cluster();
         this.others = state.others();
         this.routers = routers;
         this.links = links;

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
+import io.zitipekko.actors.controller.fabric.circuit.AccessUpdate;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators.Announced;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Precedence;

@@ -1,13 +1,12 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.status.LinkId;
-import io.zitipekko.actors.controller.status.RouterStatus;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.link.LinkSettings;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators.Announced;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.Controllers;
@@ -33,7 +32,7 @@ final class UpdatePublisher {
     /** Marks a terminator that was announced, not removed. */
     private static final long ANNOUNCED = -1;
 
-    private final FabricState state;
+    private final PeerContext state;
     private final ControllerCluster cluster;
     private final CircuitSharing circuits;
     private final long start;
@@ -48,9 +47,9 @@ final class UpdatePublisher {
     private long number;
     private Instant toldAt = Instant.EPOCH;
 
-    UpdatePublisher(FabricState state, ControllerCluster cluster, CircuitSharing circuits) {
+    UpdatePublisher(PeerContext state, CircuitSharing circuits) {
         this.state = state;
-        this.cluster = cluster;
+        this.cluster = state.cluster();
         this.circuits = circuits;
         this.start = state.now().toEpochMilli();
     }

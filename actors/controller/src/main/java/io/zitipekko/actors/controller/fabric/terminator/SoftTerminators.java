@@ -16,6 +16,7 @@ import io.zitipekko.actors.model.policy.LostAccess;
 import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Orphans;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Terminators;
 import java.security.MessageDigest;
@@ -282,11 +283,6 @@ public final class SoftTerminators {
         });
     }
 
-    /** The sessions of the SDK that hosts the terminator; empty without an SDK. */
-    public Optional<SessionAccess> hostedBy(TerminatorId id) {
-        return announced(id).map(Announced::by);
-    }
-
     private static boolean sameOwner(Terminator known, Terminator wanted) {
         return known.serviceId().equals(wanted.serviceId())
                 && known.routerId().equals(wanted.routerId())
@@ -307,9 +303,16 @@ public final class SoftTerminators {
     }
 
     private boolean configuredInstanceFree(Terminator wanted) {
+        ModelView view = model.view();
         return wanted.instanceId().isEmpty()
-                || TerminatorDirectory.configured(model.view(), wanted.serviceId()).stream()
-                        .noneMatch(other -> sharesInstanceWithOther(other, wanted));
+                || view
+                        .findAll(
+                                Terminators.TYPE,
+                                Terminators.BY_SERVICE,
+                                wanted.serviceId().value())
+                        .stream()
+                        .noneMatch(other -> sharesInstanceWithOther(other, wanted)
+                                && Orphans.stands(view, Terminators.TYPE, other));
     }
 
     private static boolean sharesInstanceWithOther(Terminator other, Terminator wanted) {
@@ -374,11 +377,11 @@ public final class SoftTerminators {
         byService.computeIfPresent(known.terminator().serviceId(), (service, ofService) -> {
             Announced current = all.get(id);
             if (current != null) {
-                changed[0] = TerminatorDirectory.with(
-                        current.terminator(),
-                        cost == null ? current.terminator().cost() : cost,
-                        precedence == null ? current.terminator().precedence() : precedence,
-                        clock);
+                changed[0] = current.terminator()
+                        .withRank(
+                                cost == null ? current.terminator().cost() : cost,
+                                precedence == null ? current.terminator().precedence() : precedence,
+                                clock.instant());
                 ofService.put(changed[0]);
                 all.put(id, new Announced(changed[0], current.by(), nextVersion(current)));
             }

@@ -1,15 +1,18 @@
 package io.zitipekko.actors.controller.fabric.terminator;
 
 import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
-import io.zitipekko.actors.model.type.Terminators;
+import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.type.Orphans;
+import io.zitipekko.actors.model.type.Terminators;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,9 +20,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds terminators: the configured ones of the model, and the soft ones. Thread-safe. */
-public final class TerminatorDirectory {
+public final class TerminatorDirectory implements TerminatorView {
+    private static final Logger LOG = LoggerFactory.getLogger(TerminatorDirectory.class);
+
     private final Model model;
     private final SoftTerminators soft;
     private final DialCosts costs;
@@ -52,21 +59,35 @@ public final class TerminatorDirectory {
         return soft.get(id).or(() -> model.view().get(Terminators.TYPE, id));
     }
 
-    /** A copy with another cost and precedence. */
-    public static Terminator with(Terminator t, int cost, Precedence precedence, InstantSource clock) {
-        return new Terminator(
-                t.id(),
-                t.meta().touched(clock.instant()),
-                t.serviceId(),
-                t.routerId(),
-                t.binding(),
-                t.address(),
-                t.instanceId(),
-                t.instanceSecret(),
-                cost,
-                precedence,
-                t.peerData(),
-                t.hostId());
+    /**
+     * Removes a soft terminator, and a configured one of an SDK or tunneler. Any other configured terminator gets the
+     * precedence {@code FAILED}, which makes it the last choice (protocol/03 section 8.4, code 1).
+     */
+    public void invalidate(TerminatorId id, InstantSource clock) {
+        if (soft.remove(id)) {
+            return;
+        }
+        model.view().get(Terminators.TYPE, id).ifPresent(t -> {
+            Change change = "edge".equals(t.binding()) || "tunnel".equals(t.binding())
+                    ? new Change.Delete(Terminators.TYPE, id)
+                    : new Change.Put<>(Terminators.TYPE, t.withRank(t.cost(), Precedence.FAILED, clock.instant()), t);
+            model.propose(new Proposal(List.of(change), Proposal.Author.CONTROLLER))
+                    .whenComplete((commit, failure) -> {
+                        if (failure != null) {
+                            LOG.warn("could not update invalid terminator {}: {}", t.id(), failure.getMessage());
+                        }
+                    });
+        });
+    }
+
+    @Override
+    public boolean mayServe(Terminator terminator, ModelView view) {
+        return soft.mayServe(terminator, view);
+    }
+
+    @Override
+    public Optional<SessionAccess> hostedBy(TerminatorId id) {
+        return soft.announced(id).map(SoftTerminators.Announced::by);
     }
 
     /** All terminators of a service. */
@@ -76,7 +97,7 @@ public final class TerminatorDirectory {
         return all;
     }
 
-    /** The terminators of one instance of a service. The empty instance stands for terminators without an instance. */
+    @Override
     public List<Terminator> ofInstance(ServiceId service, String instanceId) {
         List<Terminator> same = new ArrayList<>();
         for (Terminator terminator : configured(model.view(), service)) {
@@ -113,7 +134,7 @@ public final class TerminatorDirectory {
                 .toList();
     }
 
-    static List<Terminator> configured(ModelView view, ServiceId service) {
+    private static List<Terminator> configured(ModelView view, ServiceId service) {
         return standing(view, view.findAll(Terminators.TYPE, Terminators.BY_SERVICE, service.value()));
     }
 
@@ -124,7 +145,7 @@ public final class TerminatorDirectory {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /** The effective precedence: failed while the router is quiesced. */
+    @Override
     public Precedence precedence(Terminator terminator) {
         return quiesced.contains(terminator.routerId()) ? Precedence.FAILED : terminator.precedence();
     }

@@ -1,6 +1,5 @@
 package io.zitipekko.actors.model.policy.index;
 
-import org.apache.pekko.cluster.Member;
 import io.vavr.collection.HashMap;
 import io.vavr.collection.HashSet;
 import io.vavr.collection.Set;

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.model.policy.index;
 
-import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.entity.Semantic;
 import java.util.ArrayList;
 import java.util.List;
 import org.roaringbitmap.FastAggregation;

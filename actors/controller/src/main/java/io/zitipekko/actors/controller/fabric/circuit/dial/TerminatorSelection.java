@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.fabric.circuit.dial;
 
-import io.zitipekko.actors.controller.fabric.FabricState;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitContext;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.fabric.path.Topology;
 import io.zitipekko.actors.controller.fabric.terminator.TerminatorStrategy;
@@ -40,7 +40,7 @@ public final class TerminatorSelection {
      *     only if there are none elsewhere
      */
     public static Outcome select(
-            FabricState state, RouterId ingress, CircuitDial dial, Set<TerminatorId> avoided, Set<RouterId> unable) {
+            CircuitContext state, RouterId ingress, CircuitDial dial, Set<TerminatorId> avoided, Set<RouterId> unable) {
         String service = dial.service().name();
         Optional<TerminatorStrategy> strategy =
                 TerminatorStrategy.named(dial.service().terminatorStrategy());
@@ -53,7 +53,7 @@ public final class TerminatorSelection {
         ModelView view = state.model().view();
         List<Terminator> known = state.terminators().ofInstance(dial.service().id(), dial.instanceId());
         List<Terminator> all = known.stream()
-                .filter(terminator -> state.terminators().soft().mayServe(terminator, view))
+                .filter(terminator -> state.terminators().mayServe(terminator, view))
                 .toList();
         if (all.isEmpty()) {
             return none(
@@ -104,9 +104,9 @@ public final class TerminatorSelection {
     }
 
     private static TerminatorStrategy.Candidate candidate(
-            FabricState state, TerminatorStrategy strategy, Terminator t, Path path) {
+            CircuitContext state, TerminatorStrategy strategy, Terminator t, Path path) {
         long cost = t.cost()
-                + (strategy.hasDynamicCosts() ? state.terminators().costs().of(t.id()) : 0)
+                + (strategy.hasDynamicCosts() ? state.dialCosts().of(t.id()) : 0)
                 + Math.min(path.cost(), LARGEST_PATH_COST);
         return new TerminatorStrategy.Candidate(t, state.terminators().precedence(t), cost);
     }

@@ -1,14 +1,15 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.fabric.PeerView;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay.Kind;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.link.Links;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;
@@ -24,20 +25,18 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /** Handles requests for circuits and reports of broken circuits and links (protocol/03 sections 8.4 and 8.6). */
 public final class CircuitReports implements ControlRequests.Subject {
-    /** The attempt number of reroutes. A late answer to one needs no cleanup. */
-    private static final int REROUTE_ATTEMPT = 99969996;
     /** An unknown circuit that was idle for longer has lost its other end. */
     private static final Duration LEFT_AFTER = Duration.ofDays(1);
 
-    private final FabricState state;
+    private final PeerView others;
     private final CircuitRelay relay;
     private final ActorRef<Circuits.Command> circuits;
     private final ActorRef<Links.Command> links;
 
     /** @param relay passes reports to other owners */
     public CircuitReports(
-            FabricState state, CircuitRelay relay, ActorRef<Circuits.Command> circuits, ActorRef<Links.Command> links) {
-        this.state = state;
+            PeerView others, CircuitRelay relay, ActorRef<Circuits.Command> circuits, ActorRef<Links.Command> links) {
+        this.others = others;
         this.relay = relay;
         this.circuits = circuits;
         this.links = links;
@@ -62,10 +61,10 @@ public final class CircuitReports implements ControlRequests.Subject {
     private void routed(ConnectedRouter router, Message message) {
         RouteResult result = RouteResult.from(message);
         CircuitId id = new CircuitId(result.circuitId());
-        Optional<ActorRef<CircuitActor.Command>> owner = state.circuits().owner(id);
+        Optional<ActorRef<CircuitActor.Command>> owner = relay.owner(id);
         if (owner.isPresent()) {
             owner.get().tell(new CircuitActor.Routed(router.id(), result));
-        } else if (result.attempt() != REROUTE_ATTEMPT) {
+        } else if (result.attempt() != RoutePlan.REROUTE_ATTEMPT) {
             unroute(router, id, true);
         }
     }
@@ -108,9 +107,7 @@ public final class CircuitReports implements ControlRequests.Subject {
                 report(router, circuit, Kind.FAULT, Duration.ZERO);
             } else {
                 // Each controller gets this report, and only the owner has an answer.
-                state.circuits()
-                        .owner(circuit)
-                        .ifPresent(owner -> owner.tell(new CircuitActor.ForwardFault(router.id())));
+                relay.owner(circuit).ifPresent(owner -> owner.tell(new CircuitActor.ForwardFault(router.id())));
             }
         }
     }
@@ -129,11 +126,9 @@ public final class CircuitReports implements ControlRequests.Subject {
      * report again. One that knows nothing of the time before its start leaves idle circuits alone.
      */
     private void report(ConnectedRouter router, CircuitId circuit, Kind kind, Duration idle) {
-        if (!relay.report(router.id(), circuit, kind, idle) && !state.others().settling()) {
-            state.others().whenSure(() -> {
-                boolean mayBeOpen = kind == Kind.IDLE
-                        && idle.compareTo(LEFT_AFTER) < 0
-                        && state.others().circuits().mayMiss(state.now());
+        if (!relay.report(router.id(), circuit, kind, idle) && !others.settling()) {
+            others.whenSure(() -> {
+                boolean mayBeOpen = kind == Kind.IDLE && idle.compareTo(LEFT_AFTER) < 0 && relay.mayMiss();
                 if (!relay.report(router.id(), circuit, kind, idle) && !mayBeOpen) {
                     unroute(router, circuit, true);
                 }

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.transport.channel.Message;
 import java.util.HashMap;
 import java.util.Map;

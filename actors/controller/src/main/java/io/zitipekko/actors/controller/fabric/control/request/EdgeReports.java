@@ -1,13 +1,13 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.fabric.FabricState;
+import io.zitipekko.actors.controller.fabric.PeerView;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.apisession.DevicePosturePublisher;
 import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.control.ControlContext;
 import io.zitipekko.actors.controller.fabric.datamodel.DataModelPublisher;
-import io.zitipekko.actors.controller.fabric.peer.OtherControllers;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -38,8 +38,8 @@ public final class EdgeReports implements ControlRequests.Subject {
 
     private static final Executor IN_A_SECOND = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
-    private final FabricState state;
-    private final OtherControllers others;
+    private final ControlContext state;
+    private final PeerView others;
     private final ApiSessions sessions;
     private final IdentityConnections connections;
     private final ActorRef<ApiSessionPublisher.Command> apiSessions;
@@ -49,7 +49,7 @@ public final class EdgeReports implements ControlRequests.Subject {
     private final Map<ConnectedRouter, DataModelPublisher.Subscribe> held = new ConcurrentHashMap<>();
 
     public EdgeReports(
-            FabricState state,
+            ControlContext state,
             ApiSessions sessions,
             IdentityConnections connections,
             ActorRef<ApiSessionPublisher.Command> apiSessions,

@@ -1,10 +1,9 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.control.ControlContext;
 import io.zitipekko.actors.controller.fabric.control.Routers;
-import io.zitipekko.actors.controller.fabric.terminator.TerminatorDirectory;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
@@ -44,10 +43,10 @@ import org.jspecify.annotations.Nullable;
 public final class FabricTerminators implements ControlRequests.Subject {
     private static final int MAX_COST = 65535;
 
-    private final FabricState state;
+    private final ControlContext state;
     private final ActorRef<Routers.Command> routers;
 
-    public FabricTerminators(FabricState state, ActorRef<Routers.Command> routers) {
+    public FabricTerminators(ControlContext state, ActorRef<Routers.Command> routers) {
         this.state = state;
         this.routers = routers;
     }
@@ -184,7 +183,7 @@ public final class FabricTerminators implements ControlRequests.Subject {
             router.reply(Lane.DEFAULT, message, Results.success(""));
             return;
         }
-        Terminator changed = TerminatorDirectory.with(now, cost, newPrecedence, state.clock());
+        Terminator changed = now.withRank(cost, newPrecedence, state.now());
         propose(router, message, new Change.Put<>(Terminators.TYPE, changed, now), "", () -> {});
     }
 

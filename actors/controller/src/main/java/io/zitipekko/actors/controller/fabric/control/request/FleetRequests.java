@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.fleet.Invitation;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;

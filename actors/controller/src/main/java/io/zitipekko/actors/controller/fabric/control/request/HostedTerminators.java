@@ -1,15 +1,14 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.status.RouterStatus;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.control.ControlContext;
 import io.zitipekko.actors.controller.fabric.control.Routers;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
-import io.zitipekko.actors.controller.fabric.terminator.TerminatorDirectory;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
 import io.zitipekko.actors.controller.session.DialDecision;
 import io.zitipekko.actors.controller.session.Parties;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -70,11 +69,11 @@ public final class HostedTerminators implements ControlRequests.Subject {
 
     private record Refusal(EdgeErrorCode code, RetryHint hint, String text) {}
 
-    private final FabricState state;
+    private final ControlContext state;
     private final DialAuthorizer authorizer;
     private final ActorRef<Routers.Command> routers;
 
-    public HostedTerminators(FabricState state, DialAuthorizer authorizer, ActorRef<Routers.Command> routers) {
+    public HostedTerminators(ControlContext state, DialAuthorizer authorizer, ActorRef<Routers.Command> routers) {
         this.state = state;
         this.authorizer = authorizer;
         this.routers = routers;
@@ -240,7 +239,7 @@ public final class HostedTerminators implements ControlRequests.Subject {
         return state.terminators()
                 .soft()
                 .get(announced.id())
-                .map(known -> TerminatorDirectory.with(announced, known.cost(), known.precedence(), state.clock()))
+                .map(known -> announced.withRank(known.cost(), known.precedence(), state.now()))
                 .orElse(announced);
     }
 

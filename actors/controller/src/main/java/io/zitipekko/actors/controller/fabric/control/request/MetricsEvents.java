@@ -2,7 +2,7 @@ package io.zitipekko.actors.controller.fabric.control.request;
 
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
-import io.zitipekko.actors.controller.fabric.FabricState;
+import io.zitipekko.actors.controller.fabric.control.ControlContext;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.id.EntityId;
@@ -16,9 +16,9 @@ import java.util.UUID;
 
 /** Publishes routers' measurements as events. Subscribers write them, or serve them to Prometheus. */
 public final class MetricsEvents {
-    private final FabricState state;
+    private final ControlContext state;
 
-    public MetricsEvents(FabricState state) {
+    public MetricsEvents(ControlContext state) {
         this.state = state;
     }
 

@@ -3,8 +3,8 @@ package io.zitipekko.actors.controller.fabric.control.request;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.enrollment.EnrollmentException;
 import io.zitipekko.actors.controller.enrollment.RouterRenewals;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.FabricContext;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -27,12 +27,12 @@ import org.slf4j.LoggerFactory;
 public final class RenewalRequests implements ControlRequests.Subject {
     private static final Logger LOG = LoggerFactory.getLogger(RenewalRequests.class);
 
-    private final FabricState state;
+    private final FabricContext state;
     private final RouterRenewals renewals;
     /** OpenZiti's routers repeat a refused request every 35 seconds. */
     private final RefusalLimiter failures = new RefusalLimiter(Duration.ofHours(1), System::nanoTime);
 
-    public RenewalRequests(FabricState state, RouterRenewals renewals) {
+    public RenewalRequests(FabricContext state, RouterRenewals renewals) {
         this.state = state;
         this.renewals = renewals;
     }

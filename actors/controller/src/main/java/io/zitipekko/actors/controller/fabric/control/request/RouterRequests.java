@@ -3,11 +3,11 @@ package io.zitipekko.actors.controller.fabric.control.request;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.event.AlertEvent;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
-import io.zitipekko.actors.controller.fabric.FabricState;
-import io.zitipekko.actors.controller.status.RouterStatus;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.control.ControlContext;
 import io.zitipekko.actors.controller.fabric.control.ControllerList;
 import io.zitipekko.actors.controller.fabric.control.Routers;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.EdgeRouter;
@@ -42,10 +42,10 @@ public final class RouterRequests implements ControlRequests.Subject {
     private static final Logger LOG = LoggerFactory.getLogger(RouterRequests.class);
     private static final String CAPABILITY = "capability";
 
-    private final FabricState state;
+    private final ControlContext state;
     private final ActorRef<Routers.Command> routers;
 
-    public RouterRequests(FabricState state, ActorRef<Routers.Command> routers) {
+    public RouterRequests(ControlContext state, ActorRef<Routers.Command> routers) {
         this.state = state;
         this.routers = routers;
     }

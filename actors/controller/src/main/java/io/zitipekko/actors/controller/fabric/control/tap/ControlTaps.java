@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.fabric.control.tap;
 
 import com.google.protobuf.ByteString;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouter;
-import io.zitipekko.actors.controller.fabric.control.ConnectedRouters;
+import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.fabric.router.RouterView;
 import io.zitipekko.actors.model.pattern.LinearPattern;
 import io.zitipekko.transport.channel.ChannelTap;
 import io.zitipekko.transport.channel.Message;
@@ -31,11 +31,11 @@ public final class ControlTaps {
     private static final Map<Integer, String> NAMES = names();
 
     private final String controllerId;
-    private final ConnectedRouters routers;
+    private final RouterView routers;
     private final InstantSource clock;
     private final List<Consumer<ChannelMessage>> watchers = new CopyOnWriteArrayList<>();
 
-    public ControlTaps(String controllerId, ConnectedRouters routers, InstantSource clock) {
+    public ControlTaps(String controllerId, RouterView routers, InstantSource clock) {
         this.controllerId = controllerId;
         this.routers = routers;
         this.clock = clock;

@@ -1,5 +1,7 @@
-package io.zitipekko.actors.controller.fabric.circuit;
+package io.zitipekko.actors.controller.fabric.peer;
 
+import io.zitipekko.actors.controller.fabric.circuit.CircuitTable;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Instant;
 import java.util.Collection;

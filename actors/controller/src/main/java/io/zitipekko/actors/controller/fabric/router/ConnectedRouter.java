@@ -1,9 +1,9 @@
-package io.zitipekko.actors.controller.fabric.control;
+package io.zitipekko.actors.controller.fabric.router;
 
 import com.google.protobuf.MessageLite;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
-import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.session.Parties;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.RouterId;
@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A router's open control channel with the router's state. The router id of the channel counts for all its messages
- * (protocol/03 section 16, S4). Any thread may send. Only the {@link RouterActor} handles received messages.
+ * (protocol/03 section 16, S4). Any thread may send. Only the router's actor handles received messages.
  */
 public final class ConnectedRouter {
     private static final long READS_WITHIN_MILLIS = 250;
 
     private final Channel channel;
-    private final ReadThrottle inflow;
+
     private final PeerIdentity peer;
     private volatile RouterStatus status;
     private volatile boolean dismissed;
@@ -42,7 +42,7 @@ public final class ConnectedRouter {
      */
     public ConnectedRouter(Channel channel, PeerIdentity peer, RouterStatus status) {
         this.channel = Objects.requireNonNull(channel, "channel");
-        this.inflow = new ReadThrottle(channel);
+
         this.peer = Objects.requireNonNull(peer, "peer");
         this.status = status;
     }
@@ -64,11 +64,6 @@ public final class ConnectedRouter {
     public synchronized RouterStatus update(UnaryOperator<RouterStatus> change) {
         status = change.apply(status);
         return status;
-    }
-
-    /** The received messages that wait for the {@link RouterActor}. */
-    ReadThrottle inflow() {
-        return inflow;
     }
 
     /** Queues a message with a protobuf body. Returns false if the channel is closed. */
@@ -132,7 +127,7 @@ public final class ConnectedRouter {
      * after a short time. If one of the channel's connections closed before the router had read the last message on
      * another, the router might miss it.
      */
-    void dismiss(int contentType, MessageLite lastWord, String reason) {
+    public void dismiss(int contentType, MessageLite lastWord, String reason) {
         dismissed = true;
         // Bypass the check in send. No later message may undo this one, such as the removal of the router's record.
         if (!channel.send(Lane.HIGH, Message.of(contentType, Headers.EMPTY, lastWord.toByteArray()))) {

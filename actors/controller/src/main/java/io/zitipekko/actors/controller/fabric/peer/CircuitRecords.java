@@ -1,5 +1,7 @@
-package io.zitipekko.actors.controller.fabric.circuit;
+package io.zitipekko.actors.controller.fabric.peer;
 
+import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
+import io.zitipekko.actors.controller.fabric.circuit.RemoteCircuits;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * The circuits of the other controllers, as these have told, and those that this one remembers from before a restart.
  * Thread-safe.
  */
-public final class CircuitRecords {
+public final class CircuitRecords implements RemoteCircuits {
     /** Time in which circuits from before an upgrade may still be in use. Routers are upgraded sooner, which ends them. */
     private static final Duration EARLIER_LAST = Duration.ofDays(7);
 
@@ -28,6 +30,7 @@ public final class CircuitRecords {
     private volatile boolean othersWentOn;
     private volatile Optional<Instant> missesBefore = Optional.empty();
 
+    @Override
     public Optional<CircuitUpdate> get(CircuitId id) {
         return Optional.ofNullable(byId.get(id));
     }
@@ -37,7 +40,7 @@ public final class CircuitRecords {
         return Collections.unmodifiableCollection(byId.values());
     }
 
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return byId.isEmpty();
     }
 
@@ -50,7 +53,7 @@ public final class CircuitRecords {
         return missesBefore;
     }
 
-    /** Whether a circuit that nobody knows may still be in use. */
+    @Override
     public boolean mayMiss(Instant now) {
         return missesBefore.filter(time -> time.plus(EARLIER_LAST).isAfter(now)).isPresent();
     }
@@ -67,12 +70,12 @@ public final class CircuitRecords {
     }
 
     /** Whether some circuits are only remembered. */
-    public boolean remembersAny() {
+    boolean remembersAny() {
         return !remembered.isEmpty();
     }
 
     /** Whether a circuit is only remembered. Its owner may have forgotten it in a crash. */
-    public boolean remembers(CircuitId id) {
+    boolean remembers(CircuitId id) {
         return remembered.contains(id);
     }
 
@@ -87,11 +90,11 @@ public final class CircuitRecords {
     }
 
     /** The controllers that own circuits. */
-    public Set<String> owners() {
+    Set<String> owners() {
         return Set.copyOf(byOwner.keySet());
     }
 
-    public List<CircuitUpdate> ofOwner(String owner) {
+    List<CircuitUpdate> ofOwner(String owner) {
         return byOwner.getOrDefault(owner, Set.of()).stream()
                 .map(byId::get)
                 .filter(Objects::nonNull)

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.fabric.peer;
+package io.zitipekko.actors.controller.fabric.circuit;
 
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;

@@ -1,0 +1,34 @@
+package io.zitipekko.actors.controller.fabric.circuit;
+
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.fabric.FabricContext;
+import io.zitipekko.actors.controller.fabric.PeerView;
+import io.zitipekko.actors.controller.fabric.link.LinkTable;
+import io.zitipekko.actors.controller.fabric.path.Topology;
+import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
+import io.zitipekko.actors.controller.fabric.terminator.TerminatorView;
+import io.zitipekko.transport.trace.Tracer;
+
+/** The state of the circuit actors. They own the circuits, the dial costs and the unroutes, and read the rest. */
+public interface CircuitContext extends FabricContext {
+    CircuitTable circuits();
+
+    DialCosts dialCosts();
+
+    Unroutes unroutes();
+
+    LinkTable links();
+
+    /** In a large network its latencies may be some seconds old. */
+    Topology topology();
+
+    TerminatorView terminators();
+
+    RemoteCircuits remoteCircuits();
+
+    PeerView others();
+
+    ControllerCluster cluster();
+
+    Tracer tracer();
+}
