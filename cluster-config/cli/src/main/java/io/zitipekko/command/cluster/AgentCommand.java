@@ -2,8 +2,8 @@ package io.zitipekko.command.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.DurationOption;
-import io.zitipekko.node.cluster.AgentFolder;
-import io.zitipekko.node.cluster.AgentSocket;
+import io.zitipekko.node.agent.AgentFolder;
+import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-/** The socket over which OpenZiti's command line finds this process and asks it (protocol/07 section 18). */
+/** The local sockets of the {@code agent} commands, ours and OpenZiti's (protocol/07 section 18), and their clients. */
 @NullMarked
 package io.zitipekko.node.agent;
 

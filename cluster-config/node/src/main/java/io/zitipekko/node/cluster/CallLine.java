@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A call or its answer as one line of JSON. An answer has either its content or the reason of a refusal. */
-final class CallLine {
+public final class CallLine {
     /** Longest line, in bytes. */
-    static final int LONGEST = 256 << 10;
+    public static final int LONGEST = 256 << 10;
 
     /** Later releases may add fields. */
     private static final ObjectMapper JSON =
@@ -31,7 +31,7 @@ final class CallLine {
     }
 
     /** The line of a call, without its end. */
-    static String of(MemberCall call) {
+    public static String of(MemberCall call) {
         try {
             return JSON.writerFor(MemberCall.class).writeValueAsString(call);
         } catch (JsonProcessingException e) {
@@ -44,7 +44,7 @@ final class CallLine {
      *
      * @param controller whether another controller sent the call
      */
-    static CompletionStage<String> answer(String line, boolean controller, MemberCalls calls) {
+    public static CompletionStage<String> answer(String line, boolean controller, MemberCalls calls) {
         CompletionStage<JsonNode> answer;
         try {
             MemberCall call = JSON.readValue(line, MemberCall.class);
@@ -75,7 +75,7 @@ final class CallLine {
      *
      * @throws NodeException with the reason of a refusal
      */
-    static JsonNode content(String line) {
+    public static JsonNode content(String line) {
         JsonNode answer;
         try {
             answer = JSON.readTree(line);

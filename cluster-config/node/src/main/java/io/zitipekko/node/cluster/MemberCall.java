@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to a controller about the members of its network. The command line sends it over the {@link AgentSocket}, another
+ * A request to a controller about the members of its network. The command line sends it over the agent socket, another
  * controller through the {@link MemberEndpoint}. Jackson writes it as one line of JSON.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "call")

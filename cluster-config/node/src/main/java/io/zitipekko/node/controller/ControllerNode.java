@@ -28,7 +28,7 @@ import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.ProcessInfo;
 import io.zitipekko.node.agent.ProcessSocket;
-import io.zitipekko.node.cluster.AgentSocket;
+import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.node.cluster.PreferredLeader;

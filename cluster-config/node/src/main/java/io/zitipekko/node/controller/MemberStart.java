@@ -11,7 +11,7 @@ import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.ProcessSocket;
-import io.zitipekko.node.cluster.AgentSocket;
+import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.cluster.MemberEndpoint;

@@ -1,7 +1,8 @@
-package io.zitipekko.node.cluster;
+package io.zitipekko.node.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.node.cluster.MemberCall;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.zitipekko.local.LocalNetwork;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.zitipekko.node.cluster;
+package io.zitipekko.node.agent;
 
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.text.Explanation;

@@ -1,4 +1,4 @@
-package io.zitipekko.node.cluster;
+package io.zitipekko.node.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
