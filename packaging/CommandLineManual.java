@@ -140,6 +140,9 @@ public final class CommandLineManual {
                 .B ZITI_PEKKO_LOG
                 Level of the log, for example DEBUG.
                 .TP
+                .B ZITI_PEKKO_LOG_FORMAT
+                Log format: text or json.
+                .TP
                 .B ZITI_PEKKO_HEAP
                 Size of the heap, for example 2g.
                 .TP

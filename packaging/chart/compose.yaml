@@ -17,6 +17,7 @@ services:
       ZITI_PEKKO_ADDRESS: ${ZITI_PEKKO_HOST:-localhost}:1280
       ZITI_PEKKO_HEAP: ${ZITI_PEKKO_HEAP:-1g}
       ZITI_PEKKO_LOG: ${ZITI_PEKKO_LOG:-INFO}
+      ZITI_PEKKO_LOG_FORMAT: ${ZITI_PEKKO_LOG_FORMAT:-}
       ZITI_PEKKO_PASSWORD: /run/secrets/admin
     secrets: [ admin ]
     volumes: [ "controller:/var/lib/@name@" ]
@@ -57,6 +58,7 @@ services:
       ZITI_PEKKO_CONTROLLER: ${ZITI_PEKKO_HOST:-localhost}:1280
       ZITI_PEKKO_HEAP: ${ZITI_PEKKO_HEAP:-1g}
       ZITI_PEKKO_LOG: ${ZITI_PEKKO_LOG:-INFO}
+      ZITI_PEKKO_LOG_FORMAT: ${ZITI_PEKKO_LOG_FORMAT:-}
     volumes: [ "router:/var/lib/@name@" ]
 
 volumes:

@@ -60,7 +60,7 @@ controller:
   priorityClassName: ""
   podLabels: {}
   podAnnotations: {}
-  # Extra environment variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG }.
+  # Extra environment variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG } or { name: ZITI_PEKKO_LOG_FORMAT, value: json }.
   env: []
 
 router:
@@ -86,5 +86,5 @@ router:
   priorityClassName: ""
   podLabels: {}
   podAnnotations: {}
-  # Extra environment variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG }.
+  # Extra environment variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG } or { name: ZITI_PEKKO_LOG_FORMAT, value: json }.
   env: []

@@ -9,6 +9,8 @@ import io.zitipekko.command.cluster.OpsCommand;
 import io.zitipekko.command.create.CreateFileCommand;
 import io.zitipekko.command.edge.EdgeCommand;
 import io.zitipekko.command.fleet.FabricCommand;
+import io.zitipekko.command.logging.LogOptions;
+import io.zitipekko.command.logging.ProcessLog;
 import io.zitipekko.command.pki.PkiCommand;
 import io.zitipekko.command.quickstart.QuickstartCommand;
 import io.zitipekko.command.run.ControllerCommand;
@@ -19,7 +21,6 @@ import io.zitipekko.version.ProductVersion;
 import java.security.Security;
 import java.util.Arrays;
 import java.util.Set;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -95,9 +96,7 @@ public final class Main {
         if (node && args.length > 1 && args[1].equals("run") && isVerbose(args)) {
             System.setProperty(QuickstartCommand.LOG_LEVEL, "DEBUG");
         }
-        // Set up logging before any other thread starts. SLF4J prints a warning when another thread logs during the
-        // setup.
-        var unused = LoggerFactory.getILoggerFactory();
+        ProcessLog.start();
         if (node) {
             // Pekko's defaults are thousands of lines. Reading them meanwhile shortens the start.
             Thread reader = new Thread(ConfigFactory::defaultReference, "configuration");
@@ -142,9 +141,13 @@ public final class Main {
                 .setExpandAtFiles(false)
                 // A password may begin with '-'.
                 .setAllowOptionsAsOptionParameters(true)
-                .setParameterExceptionHandler(new WrongArguments());
+                .setParameterExceptionHandler((e, args) -> {
+                    LogOptions.apply(e.getCommandLine());
+                    return new WrongArguments().handleParseException(e, args);
+                });
         OptionAliases.addTo(line);
         line.setExecutionStrategy(parsed -> {
+            parsed.asCommandLineList().forEach(LogOptions::apply);
             try {
                 NativeCryptography.install();
             } catch (IllegalArgumentException e) {

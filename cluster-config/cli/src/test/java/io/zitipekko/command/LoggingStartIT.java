@@ -2,9 +2,12 @@ package io.zitipekko.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +42,37 @@ final class LoggingStartIT {
     void onlyAQuickstartKeepsWhatNodesLogToItself(@TempDir Path folder) throws Exception {
         assertThat(levelAfter("quickstart", folder)).isEqualTo("WARN");
         assertThat(levelAfter("router", folder)).isEqualTo("INFO");
+    }
+
+    @Test
+    void theConfigFileTurnsEvenItsOwnErrorIntoJson(@TempDir Path folder) throws Exception {
+        Path config = Files.writeString(folder.resolve("router.yml"), "v: 3\nlog: {format: json}\n");
+        Path errors = Files.createFile(folder.resolve("errors"));
+        ProcessBuilder builder = new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElseThrow(),
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-Dlogback.configurationFile=logback.xml",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName(),
+                        "router",
+                        "run",
+                        config.toString(),
+                        "--extend")
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(errors.toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("ZITI_PEKKO_"));
+        Process process = builder.start();
+
+        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.exitValue()).isEqualTo(1);
+        List<String> entries = new ArrayList<>();
+        for (String line : Files.readAllLines(errors)) {
+            JsonNode entry = new ObjectMapper().readTree(line);
+            entries.add(entry.path("level").asText() + " " + entry.path("msg").asText());
+        }
+        assertThat(entries).anyMatch(entry -> entry.startsWith("warning --extend"));
+        assertThat(entries).last().asString().startsWith("error " + config + ": ");
     }
 
     private static String levelAfter(String command, Path folder) throws Exception {

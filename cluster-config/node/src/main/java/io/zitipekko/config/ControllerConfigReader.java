@@ -146,6 +146,7 @@ public final class ControllerConfigReader {
         ClusterSection.warnOfOldSection(root, file, warnings);
         List<EventOutputSettings> events = events();
         FixedLimits.checkController(root);
+        LogConfig.check(root);
         tolerated(edge, api);
         warnings.addAll(ConfigFiles.withoutEffect(root, file));
         return new ControllerConfig(

@@ -190,6 +190,7 @@ public final class RouterConfigReader {
                 .forEach(address -> warnings.add(file + ": link.listeners: advertise: " + address
                         + ": other routers cannot open links there (expected: an address that starts with tls:)"));
         FixedLimits.checkRouter(root);
+        LogConfig.check(root);
         root.ignore("profile", "trace", "plugins", "enableDebugOps");
         return settings;
     }

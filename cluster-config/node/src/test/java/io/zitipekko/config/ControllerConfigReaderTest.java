@@ -125,6 +125,12 @@ final class ControllerConfigReaderTest {
     }
 
     @Test
+    void theLogFormatIsChecked() throws IOException {
+        assertThat(read(FULL + "log: {format: json}\n").warnings()).noneMatch(warning -> warning.contains(": log"));
+        refused(FULL + "log: {format: xml}\n", "log.format: 'xml' (expected: text or json)");
+    }
+
+    @Test
     void anErrorNamesTheFileAndAWarningTheAddressAtWhichNobodyCanEnroll() throws IOException {
         refused(FULL.replaceAll("(?m)^identity:", "identities:"), folder.resolve("controller.yml") + ": identity is");
 

@@ -122,6 +122,14 @@ final class RouterConfigReaderTest {
     }
 
     @Test
+    void theLogFormatIsChecked() throws IOException {
+        read(FULL + "log: {format: json}\n");
+
+        assertThat(warnings).noneMatch(warning -> warning.contains(": log"));
+        refused(FULL + "log: {format: xml}\n", "log.format: 'xml' (expected: text or json)");
+    }
+
+    @Test
     void aStricterSettingTakesEffectOrStopsTheStart() throws IOException {
         String web = FULL
                 + """

@@ -50,7 +50,7 @@ final class SecretsStayOutOfLogsIT {
         log = folder.resolve("everything.log");
         PatternLayoutEncoder encoder = new PatternLayoutEncoder();
         encoder.setContext(loggers);
-        encoder.setPattern("%level %logger %thread %mdc %msg%n%ex{full}");
+        encoder.setPattern("%level %logger %thread %mdc %kvp %msg%n%ex{full}");
         encoder.start();
         appender.setContext(loggers);
         appender.setFile(log.toString());

@@ -1,6 +1,7 @@
 package io.zitipekko.command.application;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.ServiceBinding;
@@ -26,6 +27,9 @@ public final class HostCommand implements Callable<Integer> {
 
     @Mixin
     IdentityOptions identity = new IdentityOptions();
+
+    @Mixin
+    LogOptions log = new LogOptions();
 
     @Override
     public Integer call() {

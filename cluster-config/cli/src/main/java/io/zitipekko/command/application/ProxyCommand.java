@@ -1,6 +1,7 @@
 package io.zitipekko.command.application;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.transport.eventloop.KeepAlive;
 import java.util.ArrayList;
@@ -28,6 +29,9 @@ public final class ProxyCommand implements Callable<Integer> {
 
     @Mixin
     IdentityOptions identity = new IdentityOptions();
+
+    @Mixin
+    LogOptions log = new LogOptions();
 
     @Option(names = "--bind", description = "Local address to listen on (default: ${DEFAULT-VALUE}).")
     String bind = "127.0.0.1";

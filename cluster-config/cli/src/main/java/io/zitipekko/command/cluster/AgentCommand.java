@@ -2,6 +2,7 @@ package io.zitipekko.command.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.logging.SetLogLevelCommand;
 import io.zitipekko.node.agent.AgentFolder;
 import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
@@ -12,11 +13,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code agent cluster …}: asks a controller that runs on this machine as the same user. Needs no log-in. */
+/** {@code agent …}: asks a node that runs on this machine as the same user. Needs no log-in. */
 @Command(
         name = "agent",
         description = "Manage a node that runs on this machine. Needs no login.",
-        subcommands = AgentCommand.Cluster.class)
+        subcommands = {AgentCommand.Cluster.class, SetLogLevelCommand.class})
 public final class AgentCommand {
     private AgentCommand() {}
 

@@ -1,6 +1,7 @@
 package io.zitipekko.command.quickstart;
 
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.logging.ProcessLog;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -58,6 +59,7 @@ final class NodeProcesses implements AutoCloseable {
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log(name).toFile()));
             // Quickstart hides the lines of its own nodes. These have a file each.
             builder.environment().putIfAbsent("ZITI_PEKKO_LOG", "INFO");
+            builder.environment().put(ProcessLog.FORMAT, ProcessLog.format().name());
             // For a package's launcher, whose own options come first.
             builder.environment().put("ZITI_PEKKO_JAVA_OPTS", "-XX:-UseG1GC " + String.join(" ", SMALL));
             running.put(name, builder.start());

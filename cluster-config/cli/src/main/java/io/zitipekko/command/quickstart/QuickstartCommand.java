@@ -3,6 +3,7 @@ package io.zitipekko.command.quickstart;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
@@ -36,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -100,6 +102,9 @@ public final class QuickstartCommand implements Callable<Integer> {
             hidden = true,
             description = "Exercise the network after the round trip, to train the JVM's class archive.")
     boolean trainingRun;
+
+    @Mixin
+    LogOptions log = new LogOptions();
 
     private final PrintStream out = System.out;
     private long began;

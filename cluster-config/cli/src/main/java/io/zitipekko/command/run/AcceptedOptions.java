@@ -12,10 +12,6 @@ final class AcceptedOptions {
             hidden = true)
     boolean verbose;
 
-    /** Has no effect: the log is always text. */
-    @Option(names = "--log-formatter", hidden = true)
-    String formatter = "";
-
     /** Whether {@code ziti agent} may talk to this process. */
     @Option(
             names = {"-a", "--cliagent"},
@@ -35,9 +31,6 @@ final class AcceptedOptions {
     /** Puts the options into effect, and warns of those that have none. */
     void apply(Consumer<String> warn) {
         AgentAccess.allow(agent);
-        if (!formatter.isEmpty() && !formatter.equals("text")) {
-            warn.accept("--log-formatter " + formatter + " has no effect: the log is always text");
-        }
         if (!agentAddress.isEmpty()) {
             warn.accept("--cli-agent-addr has no effect: 'ziti agent' finds this process by its pid, and only for"
                     + " the same user or root");

@@ -4,6 +4,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Table;
+import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.node.controller.ControllerImport;
@@ -53,6 +54,9 @@ public final class ControllerCommand {
 
         @Parameters(paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");
+
+        @Mixin
+        LogOptions log = new LogOptions(() -> file);
 
         @Mixin
         AcceptedOptions accepted = new AcceptedOptions();

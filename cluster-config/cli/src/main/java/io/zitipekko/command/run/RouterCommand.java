@@ -2,6 +2,7 @@ package io.zitipekko.command.run;
 
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.command.TokenFile;
+import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.RouterConfig;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.router.RouterEnrollment;
@@ -68,6 +69,9 @@ public final class RouterCommand {
                 description = "Enrollment token file. If the router is not enrolled yet, it enrolls first.")
         @Nullable
         Path jwt;
+
+        @Mixin
+        LogOptions log = new LogOptions(() -> file);
 
         @Mixin
         AcceptedOptions accepted = new AcceptedOptions();

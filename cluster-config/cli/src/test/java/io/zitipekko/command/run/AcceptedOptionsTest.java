@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.AgentAccess;
-import io.zitipekko.node.agent.ProcessInfo;
-import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.agent.AgentFolder;
 import io.zitipekko.node.agent.AgentSocket;
+import io.zitipekko.node.agent.ProcessInfo;
+import io.zitipekko.node.agent.ProcessSocket;
 import io.zitipekko.node.cluster.MemberCalls;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +35,8 @@ class AcceptedOptionsTest {
 
     @Test
     void eachOptionWithoutEffectIsWarnedAbout() {
-        assertThat(applied("--log-formatter", "text", "-a")).isEmpty();
-        for (String option : List.of("--log-formatter", "--cli-agent-addr", "--cli-agent-alias")) {
+        assertThat(applied("-a")).isEmpty();
+        for (String option : List.of("--cli-agent-addr", "--cli-agent-alias")) {
             assertThat(applied(option, "json")).singleElement().asString().contains(option, "has no effect");
         }
     }

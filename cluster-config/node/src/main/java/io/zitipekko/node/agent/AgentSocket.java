@@ -1,10 +1,10 @@
 package io.zitipekko.node.agent;
 
-import io.zitipekko.node.cluster.MemberCall;
-import io.zitipekko.node.cluster.CallLine;
-import io.zitipekko.node.cluster.MemberCalls;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.node.cluster.CallLine;
+import io.zitipekko.node.cluster.MemberCall;
+import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;

@@ -1,6 +1,8 @@
 package io.zitipekko.node.agent;
 
 import io.zitipekko.node.cluster.MemberCalls;
+import io.zitipekko.node.logging.LogLevel;
+import io.zitipekko.node.logging.LogLevelSwitch;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -25,11 +27,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers OpenZiti's command line ({@code ziti agent …}) on this machine. The socket's name has the process id, so each
+ * Answers OpenZiti's command line ({@code ziti agent …}) and our {@link AgentProcess} on this machine. The socket's name has the process id, so each
  * process has one. Only the user of this process can open it, and the system's administrator. Each request has a
  * connection and a thread of its own.
  */
@@ -43,12 +46,19 @@ public final class ProcessSocket implements AutoCloseable {
     static final byte VERSION = 4;
     static final byte STATS = 7;
     static final byte INFO = 0xA;
+    /** The next byte is the level. */
+    static final byte SET_LOG_LEVEL = 0x11;
     /** Begins a channel. The next byte is the wanted kind of process. */
     static final byte CHANNEL = 0x15;
 
     static final byte ANY = 0;
     static final byte CONTROLLER = 1;
     static final byte ROUTER = 2;
+
+    /** The group is the process id. */
+    static final Pattern FILE_NAME = Pattern.compile("gops-agent\\.(\\d{1,18})\\.sock");
+    /** The start of the answer to {@link #SET_LOG_LEVEL}, as in OpenZiti. */
+    static final String LOG_LEVEL_SET = "log level set";
 
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
     private static final int MOST_REQUESTS = 16;
@@ -176,6 +186,8 @@ public final class ProcessSocket implements AutoCloseable {
                 case STACK -> write(request, ProcessReport.stacks());
                 case STATS, MEMORY -> write(request, ProcessReport.stats());
                 case VERSION -> write(request, "Java " + Runtime.version() + "\n");
+                case SET_LOG_LEVEL ->
+                    write(request, setLogLevel(read(request, 1).get()) + "\n");
                 case CHANNEL -> serve(request);
                 // The newer request for capabilities has no other answer from a process that does not know it.
                 case 0x16 -> {}
@@ -189,6 +201,16 @@ public final class ProcessSocket implements AutoCloseable {
         } finally {
             places.release();
         }
+    }
+
+    private static String setLogLevel(byte code) {
+        Optional<LogLevel> level = LogLevel.ofCode(code);
+        if (level.isEmpty()) {
+            return LogLevel.unknown(code);
+        }
+        return LogLevelSwitch.set(level.get())
+                ? LOG_LEVEL_SET + " to " + level.get()
+                : "this program cannot change its log level";
     }
 
     private void serve(SocketChannel request) throws IOException {

@@ -19,6 +19,7 @@ import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.MemberEndpoint;
+import io.zitipekko.node.logging.LogNames;
 import io.zitipekko.node.openziti.UnfinishedImport;
 import io.zitipekko.node.router.TokenCertificates;
 import io.zitipekko.node.trace.TracedSystem;
@@ -151,6 +152,7 @@ final class ControllerSystem {
                                 started),
                         "ziti",
                         setup(file, former));
+        var unused = model.thenAccept(log -> LogNames.addController(log::view, system.getWhenTerminated()));
         return started.thenCompose(
                         running -> model.thenApply(log -> new ControllerSystem(system, log, running, file, door)))
                 .exceptionallyCompose(failure -> {

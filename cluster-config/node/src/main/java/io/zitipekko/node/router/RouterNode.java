@@ -8,6 +8,7 @@ import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.ProcessInfo;
 import io.zitipekko.node.agent.ProcessSocket;
+import io.zitipekko.node.logging.LogNames;
 import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.HttpProxy;
@@ -73,6 +74,7 @@ public final class RouterNode {
                         setup(settings));
         system.getWhenTerminated()
                 .whenComplete((done, failure) -> ReloadingIdentity.close(List.of(settings.identity())));
+        var unused = started.thenAccept(running -> LogNames.addRouter(running.model(), system.getWhenTerminated()));
         return started.thenCompose(running -> RouterWeb.start(system, settings, running, clock)
                         .thenApply(open -> {
                             answerAgents(settings, system);

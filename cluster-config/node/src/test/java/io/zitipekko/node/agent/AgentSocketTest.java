@@ -2,9 +2,9 @@ package io.zitipekko.node.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.node.cluster.MemberCall;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.node.cluster.MemberCall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,12 +1,15 @@
 package io.zitipekko.node.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.MemberCall;
+import io.zitipekko.node.logging.LogLevel;
+import io.zitipekko.node.logging.LogLevelSwitch;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.frame.FrameDecoder;
 import io.zitipekko.transport.channel.frame.FrameLimits;
@@ -17,15 +20,19 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.InspectResponse;
+import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,7 +41,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.event.Level;
 
 @Isolated("a process has one socket for OpenZiti's commands")
 @Timeout(60)
@@ -53,6 +62,7 @@ class ProcessSocketTest {
 
     @AfterEach
     void close() {
+        LogLevelSwitch.connect(null);
         socket.close();
         assertThat(FILE).doesNotExist();
     }
@@ -84,7 +94,7 @@ class ProcessSocketTest {
         return connection;
     }
 
-    private static String text(int operation) throws Exception {
+    private static String text(int... operation) throws Exception {
         try (SocketChannel connection = request(operation)) {
             return new String(Channels.newInputStream(connection).readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -129,6 +139,61 @@ class ProcessSocketTest {
         assertThat(text(ProcessSocket.STACK)).contains("ziti-agent-request");
         assertThat(text(0x10)).contains("does not support request 16");
         assertThat(Files.getPosixFilePermissions(FILE)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    void openZitisRequestSetsTheLogLevel() throws Exception {
+        assertThat(text(0x11, 5)).contains("cannot change");
+        List<Level> levels = new CopyOnWriteArrayList<>();
+        LogLevelSwitch.connect(levels::add);
+
+        assertThat(text(0x11, 5)).isEqualTo("log level set to debug\n");
+        assertThat(text(0x11, 0)).isEqualTo("log level set to panic\n");
+        assertThat(text(0x11, 7)).contains("unknown log level 7");
+
+        assertThat(levels).containsExactly(Level.DEBUG, Level.ERROR);
+    }
+
+    @Test
+    void ourCommandSetsTheLogLevelOfTheOneMatchingNode(@TempDir Path folder) throws Exception {
+        List<Level> levels = new CopyOnWriteArrayList<>();
+        Files.createSymbolicLink(folder.resolve("gops-agent.1.sock"), FILE);
+        try (ServerSocketChannel killed = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            killed.bind(UnixDomainSocketAddress.of(folder.resolve("gops-agent.2.sock")));
+        }
+        AgentProcess only = find(folder, null, null, null);
+        assertThatThrownBy(() -> only.setLogLevel(LogLevel.INFO)).hasMessageContaining("did not change");
+        LogLevelSwitch.connect(levels::add);
+
+        assertThat(only.setLogLevel(LogLevel.named("Warning"))).isEqualTo("log level set to warn");
+
+        assertThat(levels).containsExactly(Level.WARN);
+        assertThatThrownBy(() -> LogLevel.named("loud"))
+                .hasMessage("unknown log level 'loud' (expected: panic, fatal, error, warn, info, debug, trace)");
+        assertThatThrownBy(() -> find(folder, null, null, "router"))
+                .hasMessageContaining("running: controller ctrl1 (process 1)");
+        assertThatThrownBy(() -> find(folder, null, "ctrl2", null)).hasMessageContaining("no matching");
+        Files.createSymbolicLink(folder.resolve("gops-agent.3.sock"), FILE);
+        assertThatThrownBy(() -> find(folder, null, null, null)).hasMessageContaining("several nodes");
+        assertThat(find(folder, 3L, "ctrl1", "controller")).hasToString("controller ctrl1 (process 3)");
+    }
+
+    @Test
+    void ourCommandGivesUpOnAFrozenProcess(@TempDir Path folder) throws Exception {
+        try (ServerSocketChannel frozen = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            frozen.bind(UnixDomainSocketAddress.of(folder.resolve("gops-agent.1.sock")));
+            AgentProcess.Filter any = new AgentProcess.Filter(Optional.empty(), Optional.empty(), Optional.empty());
+
+            assertThatThrownBy(() -> AgentProcess.find(folder, any, Duration.ofMillis(10)))
+                    .hasMessageContainingAll("process 1", "no answer within");
+        }
+    }
+
+    private static AgentProcess find(Path folder, Long pid, String id, String type) {
+        return AgentProcess.find(
+                folder,
+                new AgentProcess.Filter(Optional.ofNullable(pid), Optional.ofNullable(id), Optional.ofNullable(type)),
+                Duration.ofSeconds(30));
     }
 
     @Test

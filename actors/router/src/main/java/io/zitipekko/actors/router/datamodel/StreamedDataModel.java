@@ -288,6 +288,10 @@ public final class StreamedDataModel implements RouterDataModel {
                 .toJavaOptional();
     }
 
+    public Optional<String> routerName(RouterId id) {
+        return state.routers().get(id.value()).map(DataState.Router::getName).toJavaOptional();
+    }
+
     @Override
     public boolean isDisabled(RouterId router) {
         return state.routers()

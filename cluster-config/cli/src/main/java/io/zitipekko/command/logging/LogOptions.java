@@ -1,0 +1,75 @@
+package io.zitipekko.command.logging;
+
+import io.zitipekko.config.LogConfig;
+import io.zitipekko.config.LogFormat;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** The log format of a command that keeps running. */
+public final class LogOptions {
+    private static final Logger LOG = LoggerFactory.getLogger(LogOptions.class);
+    private static final String FLAG = "--log-formatter";
+
+    @Option(
+            names = FLAG,
+            paramLabel = "FORMAT",
+            description = "Log format: text, or json for one object a line. Overrides " + ProcessLog.FORMAT
+                    + " and a node's log.format (default: text).")
+    @Nullable
+    String formatter;
+
+    private final Supplier<Optional<LogFormat>> configured;
+
+    public LogOptions() {
+        configured = Optional::empty;
+    }
+
+    /** @param configFile gives the node's config file once the arguments are parsed */
+    public LogOptions(Supplier<Path> configFile) {
+        configured = () -> LogConfig.format(configFile.get());
+    }
+
+    /** Puts the options of a parsed command into effect, if it has them. Call it before anything is logged or printed. */
+    public static void apply(CommandLine command) {
+        for (CommandLine.Model.CommandSpec mixin :
+                command.getCommandSpec().mixins().values()) {
+            if (mixin.userObject() instanceof LogOptions options) {
+                List<String> warnings = new ArrayList<>();
+                if (ProcessLog.use(options.format(System.getenv(ProcessLog.FORMAT), warnings::add))) {
+                    command.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+                }
+                warnings.forEach(LOG::warn);
+            }
+        }
+    }
+
+    LogFormat format(@Nullable String variable, Consumer<String> warn) {
+        return named(FLAG, formatter, warn)
+                .or(() -> named(ProcessLog.FORMAT, variable, warn))
+                .or(configured)
+                .orElse(LogFormat.TEXT);
+    }
+
+    /** An unknown name is only a warning, because 0.1.0 started with any. */
+    private static Optional<LogFormat> named(String source, @Nullable String name, Consumer<String> warn) {
+        if (name == null || name.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<LogFormat> format = LogFormat.named(name);
+        if (format.isEmpty()) {
+            warn.accept(source + " '" + name + "' has no effect (expected: " + LogFormat.EXPECTED + ")");
+        }
+        return format;
+    }
+}
