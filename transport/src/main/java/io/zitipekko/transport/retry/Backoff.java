@@ -77,7 +77,7 @@ public final class Backoff {
     }
 
     /** Saturates, where {@link Duration#toNanos} would throw. */
-    private static long nanos(Duration duration) {
-        return TimeUnit.NANOSECONDS.convert(duration);
+    private static double nanos(Duration duration) {
+        return (double) TimeUnit.NANOSECONDS.convert(duration);
     }
 }
