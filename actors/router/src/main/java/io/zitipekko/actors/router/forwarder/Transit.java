@@ -33,24 +33,58 @@ public final class Transit {
     /** Memory counted for each held message in addition to its body. */
     private static final int MESSAGE_OVERHEAD = 256;
 
+    /** What has happened in the current period of {@link #MAX_HOLD}. */
+    private enum Period {
+        /** There is no backlog, and no period runs. */
+        CLEAR,
+        /** There is a backlog, and no message went elsewhere. */
+        BACKLOGGED,
+        /** There is a backlog, and a message went to a destination without one. */
+        BYPASSED
+    }
+
+    /**
+     * How the source is read.
+     *
+     * <pre>
+     *   SOLE --a payload is held--> PAUSED --none is held--> SOLE
+     *   SOLE, PAUSED --a message goes elsewhere--> SHARED --none has for REMEMBERED periods--> SOLE
+     * </pre>
+     */
+    private enum Reading {
+        /** It has one destination, and is read. */
+        SOLE,
+        /** It has one destination, which is full, and is not read. */
+        PAUSED,
+        /** It has several destinations, and is always read. */
+        SHARED
+    }
+
+    /** Who moves a backlog next. */
+    private enum Flush {
+        /** No report of room is expected. */
+        IDLE,
+        /** The destination will report room. */
+        AWAITING_ROOM,
+        /** A thread forwards the held payloads. */
+        RUNNING,
+        /** Room was reported meanwhile, so that thread tries again. */
+        RUN_AGAIN
+    }
+
     private final Forwarder forwarder;
     private final Scheduler scheduler;
     private final ForwarderCounters counters;
     private final Runnable pauseReading;
     private final Runnable resumeReading;
     /** The destinations that are full, or were full a moment ago. */
-    private final ConcurrentHashMap<Destination, Backlog> crowds = new ConcurrentHashMap<>();
-    /** Whether there is a crowd. */
-    private volatile boolean crowded;
-    /** Whether a message went to a destination without a crowd in this period. */
-    private volatile boolean wentElsewhere;
-    /** Whether the source has other destinations. */
-    private volatile boolean shared;
+    private final ConcurrentHashMap<Destination, Backlog> backlogs = new ConcurrentHashMap<>();
 
-    // Guarded by this object, as the crowds are.
+    // All fields, and those of the backlogs, are written under this object's lock.
+    private volatile Period period = Period.CLEAR;
+    private Reading reading = Reading.SOLE;
     private int sharedPeriods;
     private int heldBytes;
-    private boolean paused;
 
     Transit(
             Forwarder forwarder,
@@ -68,7 +102,7 @@ public final class Transit {
     /** Forwards a message from {@code source}. */
     public void forward(XgressAddress source, Message message) {
         boolean payload = message.contentType() == XgressContentType.PAYLOAD;
-        if (crowded && isHeldBehindOthers(source, message, payload)) {
+        if (period != Period.CLEAR && isHeldBehindOthers(source, message, payload)) {
             return;
         }
         if (forwarder.forward(source, message) != ForwardOutcome.NO_ROOM) {
@@ -85,7 +119,7 @@ public final class Transit {
     public void close() {
         boolean resume;
         synchronized (this) {
-            crowds.values().forEach(this::drop);
+            backlogs.values().forEach(this::drop);
             resume = mayResume();
         }
         if (resume) {
@@ -96,18 +130,17 @@ public final class Transit {
     /** Keeps the order: a payload queues up behind held ones for the same destination. */
     private boolean isHeldBehindOthers(XgressAddress source, Message message, boolean payload) {
         Destination next = forwarder.next(source, message);
-        Backlog crowd = next == null ? null : crowds.get(next);
-        if (crowd == null) {
-            if (next != null && !wentElsewhere) {
-                wentElsewhere = true;
+        Backlog backlog = next == null ? null : backlogs.get(next);
+        if (backlog == null) {
+            if (next != null && period != Period.BYPASSED) {
                 share();
             }
             return false;
         }
         if (payload) {
             synchronized (this) {
-                if (!crowd.held.isEmpty()) {
-                    add(crowd, source, message);
+                if (!backlog.held.isEmpty()) {
+                    add(backlog, source, message);
                     return true;
                 }
             }
@@ -118,9 +151,13 @@ public final class Transit {
     private void share() {
         boolean resume;
         synchronized (this) {
-            shared = true;
+            // The period may have ended since the caller looked.
+            if (period == Period.BACKLOGGED) {
+                period = Period.BYPASSED;
+            }
+            resume = reading == Reading.PAUSED;
+            reading = Reading.SHARED;
             sharedPeriods = REMEMBERED;
-            resume = mayResume();
         }
         if (resume) {
             resumeReading.run();
@@ -133,27 +170,31 @@ public final class Transit {
             counters.dropped.increment();
             return;
         }
-        Backlog crowd;
+        Backlog backlog;
         boolean ask;
-        boolean firstCrowd;
+        boolean first;
         synchronized (this) {
-            crowd = crowds.computeIfAbsent(next, full -> new Backlog());
-            firstCrowd = !crowded;
-            crowded = true;
-            boolean began = crowd.held.isEmpty();
-            // The present period is not a whole one for a crowd that begins within it.
-            crowd.moved |= began && !firstCrowd;
+            backlog = backlogs.computeIfAbsent(next, full -> new Backlog());
+            first = period == Period.CLEAR;
+if (first) {
+period = Period.BACKLOGGED;
+}
+            boolean began = backlog.held.isEmpty();
+            // The present period is not a whole one for a backlog that begins within it.
+            backlog.moved |= began && !first;
             // A source that is not read asks again after each loss. With several turns its payloads move on all the
             // time, so that no more are lost.
-            ask = shared ? !crowd.asked : began;
-            crowd.asked = true;
-            add(crowd, source, message);
+            ask = reading == Reading.SHARED ? backlog.flush == Flush.IDLE : began;
+if (backlog.flush == Flush.IDLE) {
+backlog.flush = Flush.AWAITING_ROOM;
+}
+            add(backlog, source, message);
         }
-        if (firstCrowd) {
+        if (first) {
             scheduler.schedule(MAX_HOLD, this::endPeriod);
         }
         if (ask) {
-            next.whenWritable(() -> flush(crowd));
+            next.whenWritable(() -> flush(backlog));
         }
     }
 
@@ -161,19 +202,19 @@ public final class Transit {
      * Queues the message, or drops it beyond the limit. The first one may be of any length. Stops reading a source with
      * one destination.
      */
-    private void add(Backlog crowd, XgressAddress source, Message message) {
-        if (!shared && !paused) {
-            paused = true;
+    private void add(Backlog backlog, XgressAddress source, Message message) {
+        if (reading == Reading.SOLE) {
+reading = Reading.PAUSED;
             // Pause within the lock, so that no other thread can resume first.
             pauseReading.run();
         }
         int size = size(message);
-        if (!crowd.held.isEmpty() && heldBytes + size > (shared ? SHARED_BYTES : MAX_HELD_BYTES)) {
+        if (!backlog.held.isEmpty() && heldBytes + size > (reading == Reading.SHARED ? SHARED_BYTES : MAX_HELD_BYTES)) {
             counters.dropped.increment();
             return;
         }
         // A short payload must not keep the whole block in memory with which it was read.
-        crowd.held.add(new Held(source, crowd.held.isEmpty() ? message : message.compact()));
+        backlog.held.add(new Held(source, backlog.held.isEmpty() ? message : message.compact()));
         heldBytes += size;
         counters.held.increment();
     }
@@ -187,24 +228,22 @@ public final class Transit {
      * this method. So repeated reports are handled in a loop, not by recursion, and after some attempts only after a
      * pause. Several threads may call this at the same time; one of them does the work.
      */
-    private void flush(Backlog crowd) {
+    private void flush(Backlog backlog) {
         synchronized (this) {
-            crowd.toldOfRoom = true;
-            crowd.asked = false;
-            if (crowd.flushing) {
-                return;
-            }
-            crowd.flushing = true;
+            boolean running = backlog.flush == Flush.RUNNING || backlog.flush == Flush.RUN_AGAIN;
+backlog.flush = Flush.RUN_AGAIN;
+if (running) {
+return;
+}
         }
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             Held blocked;
             boolean resume = false;
             synchronized (this) {
-                crowd.toldOfRoom = false;
-                blocked = forwardHeld(crowd);
-                crowd.asked = blocked != null;
+                backlog.flush = Flush.RUNNING;
+                blocked = forwardHeld(backlog);
                 if (blocked == null) {
-                    crowd.flushing = false;
+                    backlog.flush = Flush.IDLE;
                     resume = mayResume();
                 }
             }
@@ -214,29 +253,29 @@ public final class Transit {
             if (blocked == null) {
                 return;
             }
-            forwarder.whenWritable(blocked.source, blocked.message, () -> flush(crowd));
+            forwarder.whenWritable(blocked.source, blocked.message, () -> flush(backlog));
             synchronized (this) {
-                if (!crowd.toldOfRoom) {
-                    crowd.flushing = false;
+                if (backlog.flush == Flush.RUNNING) {
+backlog.flush = Flush.AWAITING_ROOM;
                     return;
                 }
             }
         }
         synchronized (this) {
-            crowd.flushing = false;
+            backlog.flush = Flush.IDLE;
         }
-        scheduler.schedule(TRY_AGAIN, () -> flush(crowd));
+        scheduler.schedule(TRY_AGAIN, () -> flush(backlog));
     }
 
     /** Returns the message that found no room, or null when none is left. */
-    private @Nullable Held forwardHeld(Backlog crowd) {
-        while (!crowd.held.isEmpty()) {
-            Held first = crowd.held.peekFirst();
+    private @Nullable Held forwardHeld(Backlog backlog) {
+        while (!backlog.held.isEmpty()) {
+            Held first = backlog.held.peekFirst();
             if (forwarder.forward(first.source, first.message) == ForwardOutcome.NO_ROOM) {
                 return first;
             }
-            crowd.held.removeFirst();
-            crowd.moved = true;
+            backlog.held.removeFirst();
+            backlog.moved = true;
             heldBytes -= size(first.message);
         }
         return null;
@@ -247,20 +286,20 @@ public final class Transit {
         boolean resume;
         boolean again;
         synchronized (this) {
-            crowds.values().removeIf(crowd -> crowd.held.isEmpty() && !crowd.moved);
-            for (Backlog crowd : crowds.values()) {
-                if (!crowd.moved) {
-                    drop(crowd);
+            backlogs.values().removeIf(backlog -> backlog.held.isEmpty() && !backlog.moved);
+            for (Backlog backlog : backlogs.values()) {
+                if (!backlog.moved) {
+                    drop(backlog);
                 }
-                crowd.moved = false;
+                backlog.moved = false;
             }
-            if (wentElsewhere || crowds.size() > 1) {
+            if (period == Period.BYPASSED || backlogs.size() > 1) {
                 sharedPeriods = REMEMBERED;
-                wentElsewhere = false;
-            } else if (sharedPeriods > 0 && --sharedPeriods == 0) {
-                shared = false;
+            } else if (sharedPeriods > 0 && --sharedPeriods == 0 && reading == Reading.SHARED) {
+reading = Reading.SOLE;
             }
-            crowded = again = !crowds.isEmpty();
+            again = !backlogs.isEmpty();
+period = again ? Period.BACKLOGGED : Period.CLEAR;
             resume = mayResume();
         }
         if (again) {
@@ -271,17 +310,19 @@ public final class Transit {
         }
     }
 
-    private void drop(Backlog crowd) {
-        counters.dropped.add(crowd.held.size());
-        crowd.held.forEach(lost -> heldBytes -= size(lost.message));
-        crowd.held.clear();
+    private void drop(Backlog backlog) {
+        counters.dropped.add(backlog.held.size());
+        backlog.held.forEach(lost -> heldBytes -= size(lost.message));
+        backlog.held.clear();
     }
 
     /** Returns whether the caller has to resume reading, after it has left the lock. */
     private boolean mayResume() {
-        boolean resume = paused && (shared || heldBytes == 0);
-        paused &= !resume;
-        return resume;
+        if (reading != Reading.PAUSED || heldBytes > 0) {
+return false;
+}
+reading = Reading.SOLE;
+return true;
     }
 
     /** The payloads that wait for a destination. */
@@ -290,10 +331,7 @@ public final class Transit {
         /** Whether a held message has moved on in this period. If so, the path is slow but not stuck. */
         boolean moved;
 
-        boolean flushing;
-        boolean toldOfRoom;
-        /** Whether the destination will report room. */
-        boolean asked;
+        Flush flush = Flush.IDLE;
     }
 
     private record Held(XgressAddress source, Message message) {}
