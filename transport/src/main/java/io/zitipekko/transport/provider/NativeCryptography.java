@@ -8,10 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses the cryptography of this process: AWS-LC and libsodium, native code behind JCA providers, or the JDK's own. It
+ * Chooses the cryptography of this process: AWS-LC, native code behind a JCA provider, or the JDK's own. It
  * serves TLS, certificates and tokens. Native code signs, verifies and agrees on keys some twenty times as fast as JDK 17
  * and needs no warm-up; AES-GCM takes little more than half the time (docs/reference/performance.md). The JDK still handles
- * algorithms and keys that the native providers lack. The choice applies to the whole process, so an application that
+ * algorithms and keys that the native provider lacks. The choice applies to the whole process, so an application that
  * uses the SDK makes it, not the SDK.
  */
 public final class NativeCryptography {
@@ -58,7 +58,6 @@ public final class NativeCryptography {
         }
         Provider provider = Corretto.provider();
         Security.insertProviderAt(provider, 1);
-        Security.insertProviderAt(new X25519Provider(), 2);
         installed = true;
         LOG.debug("using native cryptography: {}", provider.getInfo());
         return true;
