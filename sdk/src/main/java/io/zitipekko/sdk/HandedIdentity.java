@@ -1,6 +1,6 @@
 package io.zitipekko.sdk;
 
-import io.zitipekko.sdk.auth.RenewedCertificates;
+import io.zitipekko.sdk.session.RenewedCertificates;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.zitipekko.sdk;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.sdk.auth.RenewedCertificates;
+import io.zitipekko.sdk.session.RenewedCertificates;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;

@@ -1,15 +1,16 @@
 package io.zitipekko.sdk;
 
+import io.zitipekko.sdk.session.SessionListener;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ApiSession;
-import io.zitipekko.sdk.auth.ControllerClient;
+import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
-import io.zitipekko.sdk.auth.IdentityRenewal;
-import io.zitipekko.sdk.auth.RenewedCertificates;
-import io.zitipekko.sdk.auth.ServiceCatalog;
+import io.zitipekko.sdk.session.IdentityRenewal;
+import io.zitipekko.sdk.session.RenewedCertificates;
+import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.auth.SessionRefresher;
+import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.Dialer;
 import io.zitipekko.sdk.dial.OutgoingConnection;
@@ -21,7 +22,7 @@ import io.zitipekko.sdk.host.ServiceBinding;
 import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.login.SecondTokens;
 import io.zitipekko.sdk.login.TimedCodes;
-import io.zitipekko.sdk.posture.PostureReporter;
+import io.zitipekko.sdk.device.PostureReporter;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.TrustAnchors;
@@ -110,7 +111,7 @@ public final class ZitiContext {
     }
 
     /** Passes new sessions and tokens to the other parts of this context. */
-    private final class Session implements SessionRefresher.Listener {
+    private final class Session implements SessionListener {
         @Override
         public void onNewSession(ApiSession session) {
             catalog.forgetAll();

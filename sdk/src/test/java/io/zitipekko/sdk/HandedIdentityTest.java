@@ -2,7 +2,7 @@ package io.zitipekko.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.sdk.auth.RenewedCertificates.Renewed;
+import io.zitipekko.sdk.session.RenewedCertificates.Renewed;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.sdk.auth.ControllerClient;
+import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.auth.Credentials;
-import io.zitipekko.sdk.auth.SessionRefresher;
+import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.identity.TrustAnchors;

@@ -1,13 +1,14 @@
 package io.zitipekko.sdk;
 
+import io.zitipekko.sdk.session.SessionListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.sdk.auth.ApiSession;
-import io.zitipekko.sdk.auth.ControllerClient;
+import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.auth.Credentials;
-import io.zitipekko.sdk.auth.SessionRefresher;
+import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.sdk.dial.OutgoingConnection;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.login.LoginException;
@@ -397,7 +398,7 @@ class OidcLoginIT {
                 List.of(),
                 identity.anchors(),
                 FAST,
-                new SessionRefresher.Listener() {
+                new SessionListener() {
                     @Override
                     public void onNewSession(ApiSession session) {}
 

@@ -13,7 +13,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.VersionInfo;
-import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.Fault;
@@ -68,7 +68,7 @@ final class SimulatedRouter {
         Headers hello = Headers.builder()
                 .string(ChannelHeaders.HELLO_VERSION, VERSION)
                 .mask(
-                        ControlHeader.CAPABILITIES,
+                        Capabilities.HEADER,
                         Capabilities.mask(Capabilities.ROUTER_MULTI_CHANNEL, Capabilities.ROUTER_CONNECT_V2))
                 .build();
         ChannelDial spec = new ChannelDial(

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.login.ControllerSite;
-import io.zitipekko.sdk.login.SessionToken;
+import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;

@@ -15,7 +15,7 @@ import io.zitipekko.actors.token.oidc.OidcClaimsBuilder;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.auth.ApiException;
-import io.zitipekko.sdk.auth.ControllerClient;
+import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.address.TransportAddress;

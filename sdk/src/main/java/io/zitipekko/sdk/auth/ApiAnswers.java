@@ -1,5 +1,7 @@
 package io.zitipekko.sdk.auth;
 
+import java.util.List;
+import io.zitipekko.sdk.ZitiException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -60,5 +62,29 @@ public final class ApiAnswers {
         } catch (JsonProcessingException e) {
             return MissingNode.getInstance();
         }
+    }
+
+    /**
+     * Whether a controller refused the API session or its refresh token. An overload or an internal error is not a
+     * refusal.
+     */
+    public static boolean isRefusal(Throwable failure) {
+        return ZitiException.unwrapped(failure) instanceof ApiException api
+                && !api.isUnableToServe()
+                && !api.code().equals("server_error");
+    }
+
+    /** One item of a list of services. */
+    public static ServiceDetail service(JsonNode item) {
+        return ServiceDetail.of(item);
+    }
+
+    /** One item of a list of edge routers. */
+    public static EdgeRouterDetail edgeRouter(JsonNode item) {
+        return EdgeRouterDetail.of(item);
+    }
+
+    public static List<EdgeRouterDetail> edgeRouters(JsonNode list) {
+        return EdgeRouterDetail.listOf(list);
     }
 }

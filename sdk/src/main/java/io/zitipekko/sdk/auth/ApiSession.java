@@ -1,7 +1,5 @@
 package io.zitipekko.sdk.auth;
 
-import io.zitipekko.sdk.login.LoggedIn;
-import io.zitipekko.sdk.login.SessionToken;
 import io.zitipekko.transport.identity.Identity;
 import java.time.Duration;
 import java.util.Objects;
@@ -23,29 +21,8 @@ public record ApiSession(
         Objects.requireNonNull(token, "token");
     }
 
-    static ApiSession of(LoggedIn login, Identity routerIdentity) {
-        return new ApiSession(
-                login.sessionId(),
-                login.token().value(),
-                login.identityId(),
-                login.identityName(),
-                login.lifetime(),
-                routerIdentity);
-    }
 
-    ApiSession with(Identity newRouterIdentity) {
-        return new ApiSession(id, token, identityId, identityName, lifetime, newRouterIdentity);
-    }
 
-    ApiSession with(LoggedIn renewed) {
-        return new ApiSession(
-                renewed.sessionId(),
-                renewed.token().value(),
-                identityId,
-                identityName,
-                renewed.lifetime(),
-                routerIdentity);
-    }
 
     /** Whether the token is an access token. Controllers and routers verify such a token themselves. */
     public boolean hasAccessToken() {

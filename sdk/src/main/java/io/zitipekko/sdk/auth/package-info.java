@@ -1,4 +1,4 @@
-/** Logs in, keeps the API session alive, and asks controllers for services, edge routers and service sessions. */
+/** The credentials of an application, and what controllers answer: API sessions, services, edge routers and errors. */
 @NullMarked
 package io.zitipekko.sdk.auth;
 

@@ -10,7 +10,7 @@ import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
-import io.zitipekko.sdk.login.SessionToken;
+import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;

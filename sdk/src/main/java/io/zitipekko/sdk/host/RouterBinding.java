@@ -2,7 +2,7 @@ package io.zitipekko.sdk.host;
 
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.auth.ServiceSession;
+import io.zitipekko.sdk.session.ServiceSession;
 import io.zitipekko.sdk.edge.ConnId;
 import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.edge.MessageSink;

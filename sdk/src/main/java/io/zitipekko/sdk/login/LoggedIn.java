@@ -1,5 +1,8 @@
 package io.zitipekko.sdk.login;
 
+import io.zitipekko.sdk.auth.SessionToken;
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.Internal;
 import java.net.URI;
 import java.time.Duration;
@@ -35,5 +38,14 @@ public record LoggedIn(
         public String toString() {
             return "Renewal[" + provider + ", ***]";
         }
+    }
+
+    public ApiSession session(Identity routerIdentity) {
+        return new ApiSession(sessionId, token.value(), identityId, identityName, lifetime, routerIdentity);
+    }
+
+    /** The session with this token. Its identity stays. */
+    public ApiSession renew(ApiSession session) {
+        return new ApiSession(sessionId, token.value(), session.identityId(), session.identityName(), lifetime, session.routerIdentity());
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.login;
 
+import io.zitipekko.sdk.auth.SessionToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.login;
 
+import io.zitipekko.sdk.auth.SessionToken;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.auth.Credentials;
 import java.util.List;

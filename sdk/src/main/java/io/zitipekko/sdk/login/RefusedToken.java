@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.login;
 
+import io.zitipekko.sdk.auth.SessionToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.transport.refusal.PlainText;

@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.login;
 
+import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.Internal;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,6 +1,4 @@
-/**
- * Reads the state of this machine for the posture checks of services (protocol/02 section 14, protocol/05 section 9.4).
- */
+/** The posture checks that a service asks for. */
 @NullMarked
 package io.zitipekko.sdk.posture;
 

@@ -35,12 +35,8 @@ public final class ControlHeader {
     public static final int LISTENERS = 1000;
     /** Defined by the protocol, but no peer sends or reads it. */
     public static final int ROUTER_METADATA = 1001;
-    /** Both hellos: capability mask. */
-    public static final int CAPABILITIES = 1002;
     /** Router's hello: protobuf CtrlChanListeners. */
     public static final int CTRL_CHAN_LISTENERS = 1003;
-    /** Hello Result: the capability mask again, for old peers. */
-    public static final int LEGACY_CAPABILITIES = 12;
     /** Hello Result of a clustered controller. Older id: 11. */
     public static final int PEER_ADDR = 2000;
     /** Hello between controllers. Older id: 12. */

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.io.IOException;
@@ -156,7 +157,7 @@ public final class UdpSocket
                 "UDP port {}: dropped a datagram of {} bytes to {} (further drops are not logged): {}",
                 socket.getPort(),
                 datagram.data().size(),
-                TlsPeer.text(datagram.peer()),
+                AddressText.of(datagram.peer()),
                 reason.toString());
     }
 
@@ -321,7 +322,7 @@ public final class UdpSocket
                 open();
             } else if (message instanceof Udp.CommandFailed) {
                 IllegalStateException reason = new IllegalStateException(
-                        "UDP address " + TlsPeer.text(address) + " cannot be opened: " + reasonOfSystem());
+                        "UDP address " + AddressText.of(address) + " cannot be opened: " + reasonOfSystem());
                 bound.completeExceptionally(reason);
                 failStage(reason);
             } else if (message instanceof Terminated && server != null) {
@@ -332,7 +333,7 @@ public final class UdpSocket
                     open();
                 } else {
                     failStage(new PortUnreachableException(
-                            "nothing is listening at UDP port " + TlsPeer.text(server.address())));
+                            "nothing is listening at UDP port " + AddressText.of(server.address())));
                 }
             } else if (message instanceof Terminated) {
                 socket = null;

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.dial.UdpSocket.Bound;
 import io.zitipekko.transport.dial.UdpSocket.Datagram;
 import io.zitipekko.transport.text.Explanation;
@@ -48,7 +49,7 @@ final class WildcardUdpSocket {
                     (sent, arrived) -> CompletableFuture.completedFuture(opened.start(arrived)));
         } catch (IOException e) {
             return UdpSocket.failed(new IllegalStateException(
-                    "UDP address " + TlsPeer.text(wanted) + " cannot be opened: " + Explanation.of(e)));
+                    "UDP address " + AddressText.of(wanted) + " cannot be opened: " + Explanation.of(e)));
         }
     }
 

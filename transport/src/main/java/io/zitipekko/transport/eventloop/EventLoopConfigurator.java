@@ -17,8 +17,6 @@ public final class EventLoopConfigurator extends ExecutorServiceConfigurator {
     /** Id of the dispatcher for data streams: {@code ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER)}. */
     public static final String DISPATCHER = "ziti.event-loop";
 
-    /** Id of the dispatcher of the selectors' own loops. Their threads are recognized by it. */
-    static final String SELECTOR_DISPATCHER = "ziti.event-loop-selector";
 
     private static final String SELECTORS = "pekko.io.tcp.nr-of-selectors";
 

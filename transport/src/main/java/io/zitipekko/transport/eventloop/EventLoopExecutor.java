@@ -28,6 +28,9 @@ import scala.util.control.NonFatal;
  * tasks.
  */
 final class EventLoopExecutor extends AbstractExecutorService {
+    /** Id of the dispatcher of the selectors' own loops. Their threads are recognized by it. */
+    static final String SELECTOR_DISPATCHER = "ziti.event-loop-selector";
+
     private static final long IDLE_SECONDS = 60;
 
     private final ThreadPoolExecutor fallback;
@@ -140,7 +143,7 @@ final class EventLoopExecutor extends AbstractExecutorService {
         }
 
         static Loop ofCurrentThread() {
-            return new Loop(Thread.currentThread().getName().contains(EventLoopConfigurator.SELECTOR_DISPATCHER));
+            return new Loop(Thread.currentThread().getName().contains(SELECTOR_DISPATCHER));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.transport.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.transport.channel.message.Capabilities;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;

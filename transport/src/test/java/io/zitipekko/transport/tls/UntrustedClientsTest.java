@@ -1,5 +1,6 @@
 package io.zitipekko.transport.tls;
 
+import io.zitipekko.transport.address.AddressText;
 import static io.zitipekko.transport.tls.TlsTestSystem.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -106,7 +107,7 @@ class UntrustedClientsTest {
                         },
                         peer -> echoNotingItsEnd)),
                 limits,
-                (peer, what, reason) -> refusals.add(TlsPeer.text(peer) + " " + what + ": " + reason)));
+                (peer, what, reason) -> refusals.add(AddressText.of(peer) + " " + what + ": " + reason)));
     }
 
     private void listen(ClientAuth auth) {

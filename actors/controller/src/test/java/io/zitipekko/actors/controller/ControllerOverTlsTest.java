@@ -28,7 +28,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.VersionInfo;
-import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.PeerData;
@@ -144,7 +144,7 @@ class ControllerOverTlsTest {
 
         Message result = connected.channel().handshake();
         assertThat(result.headers().string(ChannelHeaders.ID)).contains("ctrl1");
-        assertThat(result.headers().mask(ControlHeader.CAPABILITIES)).isEqualTo(Capabilities.CONTROLLER_2_1);
+        assertThat(result.headers().mask(Capabilities.HEADER)).isEqualTo(Capabilities.CONTROLLER_2_1);
         assertThat(result.headers().string(ControlHeader.API_ADDRESSES).orElseThrow())
                 .isEqualTo(
                         "{\"edge-client\":[{\"url\":\"https://127.0.0.1:1280/edge/client/v1\",\"version\":\"v1\"}]}");
@@ -227,7 +227,7 @@ class ControllerOverTlsTest {
     private Router dial(String id, Identity identity) {
         Headers headers = Headers.builder()
                 .string(ChannelHeaders.HELLO_VERSION, "v2.1.0|rev|date|linux|amd64")
-                .mask(ControlHeader.CAPABILITIES, Capabilities.ROUTER_2_1)
+                .mask(Capabilities.HEADER, Capabilities.ROUTER_2_1)
                 .build();
         ChannelOptions quick = new ChannelOptions(
                 Duration.ofSeconds(5),

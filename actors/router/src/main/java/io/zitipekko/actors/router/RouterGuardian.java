@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router;
 
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.fleet.FleetTls;
 import io.zitipekko.actors.model.id.EntityId;
@@ -375,7 +376,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                         (peer, what, reason) -> refusals.refused(
                                 RefusalReporter.RequestKind.CONNECTION,
                                 "unknown peer",
-                                TlsPeer.text(peer),
+                                AddressText.of(peer),
                                 what + " at " + a,
                                 reason))
                 .exceptionallyCompose(failure ->

@@ -1,6 +1,6 @@
 package io.zitipekko.command.application;
 
-import io.zitipekko.actors.router.dial.RouteException;
+import io.zitipekko.actors.router.forwarder.RouteException;
 import io.zitipekko.actors.router.tunnel.config.AppData;
 import io.zitipekko.sdk.host.IncomingConnection;
 import io.zitipekko.transport.address.TransportAddress;

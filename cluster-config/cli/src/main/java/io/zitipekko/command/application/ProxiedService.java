@@ -1,5 +1,6 @@
 package io.zitipekko.command.application;
 
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.router.tunnel.config.AppData;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.dial.DialOptions;
@@ -43,7 +44,7 @@ final class ProxiedService {
                 })
                 .whenComplete((found, failure) -> {
                     if (failure == null) {
-                        LOG.info("service {} is offered at {}", name, TlsPeer.text(port));
+                        LOG.info("service {} is offered at {}", name, AddressText.of(port));
                         return;
                     }
                     retrying.log(

@@ -8,7 +8,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.sdk.login.SessionToken;
+import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.net.URI;

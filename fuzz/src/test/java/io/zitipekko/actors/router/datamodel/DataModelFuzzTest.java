@@ -80,7 +80,7 @@ class DataModelFuzzTest {
                 // It may be a change set.
             }
             try {
-                StreamedDataModel.Position before = model.position();
+                Position before = model.position();
                 StreamedDataModel.Applied applied = model.apply(DataState.ChangeSet.parseFrom(bytes));
                 if (applied != StreamedDataModel.Applied.YES) {
                     assertThat(model.position()).isEqualTo(before);

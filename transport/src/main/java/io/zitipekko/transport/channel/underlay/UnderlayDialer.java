@@ -15,7 +15,7 @@ import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.tls.TlsPeer;

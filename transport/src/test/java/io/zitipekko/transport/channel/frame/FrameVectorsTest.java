@@ -6,7 +6,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.channel.message.Capabilities;
 import java.util.HexFormat;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;

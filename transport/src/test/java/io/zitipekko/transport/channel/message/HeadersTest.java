@@ -3,7 +3,6 @@ package io.zitipekko.transport.channel.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.transport.control.Capabilities;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric;
 
+import io.zitipekko.transport.channel.message.Capabilities;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -57,8 +58,8 @@ class ControlAcceptanceTest {
                         .orElseThrow()
                         .split("\\|"))
                 .hasSize(5);
-        assertThat(answer.resultHeaders().mask(ControlHeader.CAPABILITIES)).isEqualTo(BigInteger.valueOf(0x7e));
-        assertThat(answer.resultHeaders().mask(ControlHeader.LEGACY_CAPABILITIES))
+        assertThat(answer.resultHeaders().mask(Capabilities.HEADER)).isEqualTo(BigInteger.valueOf(0x7e));
+        assertThat(answer.resultHeaders().mask(Capabilities.LEGACY_HEADER))
                 .isEqualTo(BigInteger.valueOf(0x7e));
         assertThat(answer.proven()).contains("r1");
     }

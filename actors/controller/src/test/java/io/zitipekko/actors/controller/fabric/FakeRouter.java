@@ -9,7 +9,7 @@ import io.zitipekko.transport.channel.hello.Hello;
 import io.zitipekko.transport.channel.hello.HelloAnswer;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.PeerData;
@@ -84,7 +84,7 @@ final class FakeRouter {
                 .string(ChannelHeaders.TYPE, "ctrl.default")
                 .bool(ChannelHeaders.IS_GROUPED, true)
                 .bool(ChannelHeaders.IS_FIRST_GROUP_CONNECTION, true)
-                .mask(ControlHeader.CAPABILITIES, Capabilities.ROUTER_2_1)
+                .mask(Capabilities.HEADER, Capabilities.ROUTER_2_1)
                 .bytes(ControlHeader.LISTENERS, listeners.toByteArray());
     }
 

@@ -10,7 +10,7 @@ import io.zitipekko.transport.channel.ChannelHandler;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.hello.HandshakeException;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
-import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;

@@ -6,7 +6,7 @@ import io.zitipekko.transport.channel.ChannelDial;
 import io.zitipekko.transport.channel.ChannelKind;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.Listener;
 import io.zitipekko.transport.control.proto.Listeners;
@@ -33,7 +33,7 @@ public final class RouterHello {
     public static ChannelDial dial(RouterSettings settings, Supplier<Identity> identity, TransportAddress address) {
         Headers.Builder hello = Headers.builder()
                 .string(ChannelHeaders.HELLO_VERSION, settings.version())
-                .mask(ControlHeader.CAPABILITIES, CAPABILITIES);
+                .mask(Capabilities.HEADER, CAPABILITIES);
         List<RouterSettings.LinkListener> listeners = settings.link().listeners();
         if (!listeners.isEmpty()) {
             Listeners.Builder body = Listeners.newBuilder();

@@ -154,13 +154,13 @@ final class AffectedEntities {
 
     private void revoked(DataState.Revocation revocation) {
         switch (revocation.getType()) {
-            case StreamedDataModel.REVOKED_API_SESSION -> {
+            case DataModelState.REVOKED_API_SESSION -> {
                 if (EntityId.isPossible(revocation.getId())) {
                     apiSessions.add(new ApiSessionId(revocation.getId()));
                 }
             }
-            case StreamedDataModel.REVOKED_IDENTITY -> identities.include(revocation.getId());
-            case StreamedDataModel.REVOKED_CREDENTIAL -> credentials.add(revocation.getId());
+            case DataModelState.REVOKED_IDENTITY -> identities.include(revocation.getId());
+            case DataModelState.REVOKED_CREDENTIAL -> credentials.add(revocation.getId());
             default -> {
                 // Revocations of single tokens and of older kinds concern only controllers.
             }

@@ -97,8 +97,8 @@ public final class DataModelLoad {
         return draft.state();
     }
 
-    StreamedDataModel.Position position() {
-        return new StreamedDataModel.Position(endIndex, timelineId);
+    Position position() {
+        return new Position(endIndex, timelineId);
     }
 
     private void read(CodedInputStream in) throws IOException {

@@ -51,6 +51,10 @@ record DataModelState(
         HashMap<String, DataState.ConfigType> configTypes,
         HashMap<String, DataState.Config> configs,
         HashMap<String, DataState.Router> routers) {
+    static final String REVOKED_API_SESSION = "API_SESSION";
+    static final String REVOKED_IDENTITY = "IDENTITY";
+    static final String REVOKED_CREDENTIAL = "CREDENTIAL";
+
     static final DataModelState EMPTY = new DataModelState(
             Roster.empty(),
             Roster.empty(),

@@ -7,7 +7,6 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.router.Registration;
-import io.zitipekko.actors.router.link.RouterVerifier;
 import io.zitipekko.transport.control.proto.edge.DataState;
 import io.zitipekko.transport.control.proto.edge.DataState.ChangeSet;
 import io.zitipekko.transport.control.proto.edge.DataState.Event;
@@ -43,9 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class StreamedDataModel implements RouterDataModel {
     private static final Logger LOG = LoggerFactory.getLogger(StreamedDataModel.class);
-    static final String REVOKED_API_SESSION = "API_SESSION";
-    static final String REVOKED_IDENTITY = "IDENTITY";
-    static final String REVOKED_CREDENTIAL = "CREDENTIAL";
 
     /** The result of applying a change set. */
     public enum Applied {
@@ -57,8 +53,6 @@ public final class StreamedDataModel implements RouterDataModel {
         GAP
     }
 
-    /** The index that the model has reached; 0 while there is no model. */
-    public record Position(long index, String timelineId) {}
 
     private final @Nullable RouterId self;
     private final List<Consumer<Change>> listeners = new CopyOnWriteArrayList<>();
@@ -280,11 +274,11 @@ public final class StreamedDataModel implements RouterDataModel {
     }
 
     /** The certificate that a router has enrolled, as the controllers sent it. */
-    public Optional<RouterVerifier.Known> router(RouterId id) {
+    public Optional<KnownRouter> router(RouterId id) {
         return state.routers()
                 .get(id.value())
                 .filter(r -> !r.getFingerprint().isEmpty())
-                .map(r -> new RouterVerifier.Known(new Fingerprint(r.getFingerprint()), r.getDisabled()))
+                .map(r -> new KnownRouter(new Fingerprint(r.getFingerprint()), r.getDisabled()))
                 .toJavaOptional();
     }
 
@@ -395,17 +389,17 @@ public final class StreamedDataModel implements RouterDataModel {
 
     @Override
     public boolean isApiSessionRevoked(String apiSessionId) {
-        return state.revocations().containsKey(DataModelState.revocationKey(REVOKED_API_SESSION, apiSessionId));
+        return state.revocations().containsKey(DataModelState.revocationKey(DataModelState.REVOKED_API_SESSION, apiSessionId));
     }
 
     @Override
     public Optional<Instant> credentialRevokedBefore(String id) {
-        return revokedBefore(REVOKED_CREDENTIAL, id);
+        return revokedBefore(DataModelState.REVOKED_CREDENTIAL, id);
     }
 
     @Override
     public Optional<Instant> identityRevokedBefore(IdentityId identity) {
-        return revokedBefore(REVOKED_IDENTITY, identity.value());
+        return revokedBefore(DataModelState.REVOKED_IDENTITY, identity.value());
     }
 
     private Optional<Instant> revokedBefore(String type, String id) {

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.dial;
 
+import io.zitipekko.actors.router.forwarder.RouteException;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.router.ControllerId;

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.router.dial;
 
+import io.zitipekko.actors.router.forwarder.RouteException;
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.router.circuit.TcpEnd;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.ControlHeader;
@@ -60,7 +62,7 @@ public final class ServerConnection {
 
     /** The form of OpenZiti's routers: the IP address, also if the server was found by a name. */
     private static String text(InetSocketAddress address) {
-        return TlsPeer.text(
+        return AddressText.of(
                 address.getAddress() == null
                         ? address
                         : new InetSocketAddress(address.getAddress().getHostAddress(), address.getPort()));

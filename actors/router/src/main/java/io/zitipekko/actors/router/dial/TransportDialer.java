@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.dial;
 
+import io.zitipekko.actors.router.forwarder.RouteException;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.circuit.TcpEnd;

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.router.edge;
 
+import java.util.function.BiConsumer;
+import io.zitipekko.actors.router.edge.host.HostChannel;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.router.RefusalReporter;
@@ -32,10 +34,13 @@ final class BindHandler {
     /** Limit on the headers of a Bind. The router keeps them as long as the listener is open. */
     private static final int MAX_HEADERS = 8 * 1024;
 
-    private final EdgeConnection connection;
+    private final HostChannel connection;
+    private final BiConsumer<Message, Message> audit;
     private final EdgeServices services;
 
-    BindHandler(EdgeConnection connection, EdgeServices services) {
+    /** @param audit receives each request with its answer, to report refusals */
+    BindHandler(HostChannel connection, EdgeServices services, BiConsumer<Message, Message> audit) {
+this.audit = audit;
         this.connection = connection;
         this.services = services;
     }
@@ -192,7 +197,7 @@ final class BindHandler {
     }
 
     private void reply(Message request, Message answer) {
-        connection.tellRefusal(RefusalReporter.RequestKind.BIND, request, answer);
+        audit.accept(request, answer);
         connection.channel().reply(Lane.HIGH, request, answer);
     }
 

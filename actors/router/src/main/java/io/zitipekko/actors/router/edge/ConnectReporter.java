@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.edge;
 
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.ControllerPreference;
@@ -135,8 +136,8 @@ final class ConnectReporter extends AbstractBehavior<ConnectReporter.Command> {
                 if (connection.connectedAt().isAfter(since)) {
                     event.addConnectTimes(ConnectEvents.ConnectDetails.newBuilder()
                             .setConnectTime(connection.connectedAt().toEpochMilli())
-                            .setSrcAddr(TlsPeer.text(connection.channel().peer().remote()))
-                            .setDstAddr(TlsPeer.text(connection.channel().peer().local())));
+                            .setSrcAddr(AddressText.of(connection.channel().peer().remote()))
+                            .setDstAddr(AddressText.of(connection.channel().peer().local())));
                 }
             });
         }

@@ -12,7 +12,7 @@ import io.zitipekko.transport.channel.hello.HelloAnswer;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.tls.TlsPeer;

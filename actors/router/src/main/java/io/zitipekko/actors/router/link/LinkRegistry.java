@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.link;
 
+import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.ControllerId;
@@ -106,7 +107,7 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
             ControllerClient controllers,
             Forwarder forwarder,
             LinkTable table,
-            Function<RouterId, Optional<RouterVerifier.Known>> known,
+            Function<RouterId, Optional<KnownRouter>> known,
             Runnable onFirstLatency) {}
 
     private final TimerScheduler<Command> timers;

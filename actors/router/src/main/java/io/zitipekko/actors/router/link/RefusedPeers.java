@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.link;
 
+import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import java.util.HashSet;
@@ -16,13 +17,13 @@ final class RefusedPeers {
     private static final int MAX_REMOVED = 10_000;
 
     private final RouterId self;
-    private final Function<RouterId, Optional<RouterVerifier.Known>> known;
+    private final Function<RouterId, Optional<KnownRouter>> known;
     /** Peers that were removed. A link that was verified before the removal may still arrive afterwards. */
     private final Set<RouterId> removed = new LinkedHashSet<>();
     /** Peers that the model has contained as enabled since a controller last reported them. */
     private final Set<RouterId> confirmed = new HashSet<>();
 
-    RefusedPeers(RouterId self, Function<RouterId, Optional<RouterVerifier.Known>> known) {
+    RefusedPeers(RouterId self, Function<RouterId, Optional<KnownRouter>> known) {
         this.self = self;
         this.known = known;
     }
@@ -44,8 +45,8 @@ final class RefusedPeers {
     }
 
     /** Returns the peer's record in the model, and remembers that there was an enabled one. */
-    private Optional<RouterVerifier.Known> look(RouterId peer) {
-        Optional<RouterVerifier.Known> now = known.apply(peer);
+    private Optional<KnownRouter> look(RouterId peer) {
+        Optional<KnownRouter> now = known.apply(peer);
         if (now.filter(k -> !k.disabled()).isPresent()) {
             confirmed.add(peer);
         }
@@ -65,7 +66,7 @@ final class RefusedPeers {
      */
     boolean refuses(RouterId peer) {
         return removed.contains(peer)
-                || look(peer).filter(RouterVerifier.Known::disabled).isPresent();
+                || look(peer).filter(KnownRouter::disabled).isPresent();
     }
 
     /**
@@ -77,7 +78,7 @@ final class RefusedPeers {
         return change.touches(peer)
                 && known.apply(self).isPresent()
                 && look(peer)
-                        .map(RouterVerifier.Known::disabled)
+                        .map(KnownRouter::disabled)
                         .orElseGet(() -> change.everything() || confirmed.contains(peer));
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.link;
 
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.forwarder.LinkPort;
 import io.zitipekko.actors.router.link.report.LatencyRecorder;
@@ -140,7 +141,7 @@ public final class RouterLink implements LinkPort {
     /** The IP address and the port. A dialed link also knows a host name, but health checkers compare IP addresses. */
     private static String numeric(InetSocketAddress socket) {
         InetAddress ip = socket.getAddress();
-        return TlsPeer.text(
+        return AddressText.of(
                 ip == null ? socket : InetSocketAddress.createUnresolved(ip.getHostAddress(), socket.getPort()));
     }
 

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.link;
 
+import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.ControllerPreference;
@@ -23,13 +24,11 @@ import java.util.function.Function;
 public final class RouterVerifier {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** A router in the data model. */
-    public record Known(Fingerprint fingerprint, boolean disabled) {}
 
-    private final Function<RouterId, Optional<Known>> pushed;
+    private final Function<RouterId, Optional<KnownRouter>> pushed;
     private final ControllerClient controllers;
 
-    public RouterVerifier(Function<RouterId, Optional<Known>> pushed, ControllerClient controllers) {
+    public RouterVerifier(Function<RouterId, Optional<KnownRouter>> pushed, ControllerClient controllers) {
         this.pushed = pushed;
         this.controllers = controllers;
     }
@@ -38,7 +37,7 @@ public final class RouterVerifier {
      * Completes with the reason of a refusal, or empty when the certificate is right. Fails when no controller answers.
      */
     public CompletionStage<Optional<String>> verify(RouterId router, Fingerprint leaf) {
-        Optional<Known> known = pushed.apply(router);
+        Optional<KnownRouter> known = pushed.apply(router);
         if (known.isPresent()) {
             if (known.get().disabled()) {
                 return CompletableFuture.completedFuture(Optional.of("router " + router + " is disabled"));

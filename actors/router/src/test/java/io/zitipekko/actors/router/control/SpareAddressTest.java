@@ -16,7 +16,7 @@ import io.zitipekko.transport.channel.hello.HandshakeException;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.Settings;
@@ -176,7 +176,7 @@ final class SpareAddressTest {
                         .string(ChannelHeaders.ID, CONTROLLER.value())
                         .string(ChannelHeaders.HELLO_VERSION, "{}")
                         .mask(
-                                ControlHeader.CAPABILITIES,
+                                Capabilities.HEADER,
                                 BigInteger.ZERO.setBit(Capabilities.CONTROLLER_JWT_LEGACY_SESSIONS))
                         .build(),
                 "");

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.link;
 
+import io.zitipekko.actors.router.datamodel.KnownRouter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -60,7 +61,7 @@ final class LinkAcceptorTest {
 
     private static ActorTestKit kit;
 
-    private final Map<RouterId, RouterVerifier.Known> pushed = new ConcurrentHashMap<>();
+    private final Map<RouterId, KnownRouter> pushed = new ConcurrentHashMap<>();
     private final List<VerifyRouter> asked = new ArrayList<>();
     private final TestProbe<LinkRegistry.Command> registry = kit.createTestProbe(LinkRegistry.Command.class);
     private final LinkAcceptor acceptor = new LinkAcceptor(
@@ -126,8 +127,8 @@ final class LinkAcceptorTest {
         assertThat(hello(headers, chain)).isInstanceOf(HelloAnswer.Drop.class);
     }
 
-    private static RouterVerifier.Known known(X509Certificate leaf, boolean disabled) {
-        return new RouterVerifier.Known(Fingerprint.of(leaf), disabled);
+    private static KnownRouter known(X509Certificate leaf, boolean disabled) {
+        return new KnownRouter(Fingerprint.of(leaf), disabled);
     }
 
     /** Opens a link with an accepted hello and returns its channel. */

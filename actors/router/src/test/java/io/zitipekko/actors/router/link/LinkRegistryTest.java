@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.link;
 
+import io.zitipekko.actors.router.datamodel.KnownRouter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -61,7 +62,7 @@ final class LinkRegistryTest {
     private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
     private final ManualTime time = ManualTime.get(kit.system());
     private final LinkTable table = new LinkTable();
-    private final Map<RouterId, RouterVerifier.Known> known = new ConcurrentHashMap<>();
+    private final Map<RouterId, KnownRouter> known = new ConcurrentHashMap<>();
     private final BlockingQueue<Message> toControllers = new LinkedBlockingQueue<>();
     private final AtomicInteger latencyReports = new AtomicInteger();
     private final ActorRef<LinkRegistry.Command> registry = kit.spawn(LinkRegistry.create(new LinkRegistry.Parts(
@@ -216,15 +217,15 @@ final class LinkRegistryTest {
 
     @Test
     void aRemovedOrDisabledPeerLosesAllItsLinks() {
-        known.put(new RouterId("r1"), new RouterVerifier.Known(PRINT, false));
-        known.put(PEER, new RouterVerifier.Known(PRINT, false));
+        known.put(new RouterId("r1"), new KnownRouter(PRINT, false));
+        known.put(PEER, new KnownRouter(PRINT, false));
         RouterId third = new RouterId("r3");
-        known.put(third, new RouterVerifier.Known(PRINT, false));
+        known.put(third, new KnownRouter(PRINT, false));
         Made first = accepted("a").up();
         Made duplicate = accepted("b").up();
         Made other = new Made("c", new LinkKey("default", "tls", third, "default")).up();
 
-        known.put(PEER, new RouterVerifier.Known(PRINT, true));
+        known.put(PEER, new KnownRouter(PRINT, true));
         registry.tell(new LinkRegistry.RoutersChanged(routerChange(PEER)));
 
         eventually(() -> assertThat(first.channel.isClosed()).isTrue());
@@ -261,12 +262,12 @@ final class LinkRegistryTest {
 
     @Test
     void anOldSnapshotOfTheModelEndsNoLinkWithANewRouter() {
-        known.put(new RouterId("r1"), new RouterVerifier.Known(PRINT, false));
+        known.put(new RouterId("r1"), new KnownRouter(PRINT, false));
         Made first = accepted("a").up();
 
         registry.tell(new LinkRegistry.RoutersChanged(RouterDataModel.Change.EVERYTHING));
         Made second = new Made("b", new LinkKey("wifi", "tls", PEER, "default")).up();
-        known.put(PEER, new RouterVerifier.Known(PRINT, false));
+        known.put(PEER, new KnownRouter(PRINT, false));
         registry.tell(new LinkRegistry.RoutersChanged(routerChange(PEER)));
         time.timePasses(Duration.ofSeconds(5));
         Made third = new Made("c", new LinkKey("lte", "tls", PEER, "default")).up();
@@ -276,12 +277,12 @@ final class LinkRegistryTest {
 
     @Test
     void aPeerKeepsItsLinksWhileTheModelLearnsOfItsEnrollment() {
-        known.put(new RouterId("r1"), new RouterVerifier.Known(PRINT, false));
+        known.put(new RouterId("r1"), new KnownRouter(PRINT, false));
         Made first = accepted("a").up();
 
         registry.tell(new LinkRegistry.RoutersChanged(routerChange(PEER)));
         Made second = new Made("b", new LinkKey("wifi", "tls", PEER, "default")).up();
-        known.put(PEER, new RouterVerifier.Known(PRINT, false));
+        known.put(PEER, new KnownRouter(PRINT, false));
         registry.tell(new LinkRegistry.RoutersChanged(routerChange(PEER)));
         new Made("c", new LinkKey("lte", "tls", PEER, "default")).up();
 
@@ -293,7 +294,7 @@ final class LinkRegistryTest {
 
     @Test
     void aSnapshotWithoutAPeerEndsItsLinksAfterAMoment() {
-        known.put(new RouterId("r1"), new RouterVerifier.Known(PRINT, false));
+        known.put(new RouterId("r1"), new KnownRouter(PRINT, false));
         Made first = accepted("a").up();
 
         registry.tell(new LinkRegistry.RoutersChanged(RouterDataModel.Change.EVERYTHING));
@@ -306,7 +307,7 @@ final class LinkRegistryTest {
     @Test
     void aPeerThatTheModelAdmitsAgainMayHaveLinks() {
         peerIs(PEER, PeerState.REMOVED);
-        known.put(PEER, new RouterVerifier.Known(PRINT, false));
+        known.put(PEER, new KnownRouter(PRINT, false));
         registry.tell(new LinkRegistry.RoutersChanged(routerChange(PEER)));
 
         Made back = accepted("a").up();

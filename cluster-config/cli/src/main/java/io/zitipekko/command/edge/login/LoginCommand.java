@@ -11,7 +11,7 @@ import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
-import io.zitipekko.sdk.login.SessionToken;
+import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.pem.Pem;

@@ -10,7 +10,7 @@ import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.login.ControllerSite;
 import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
-import io.zitipekko.sdk.login.SessionToken;
+import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import java.io.IOException;

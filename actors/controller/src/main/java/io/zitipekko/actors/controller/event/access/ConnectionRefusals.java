@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.event.access;
 
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.transport.refusal.RefusalLog;
 import io.zitipekko.transport.refusal.RefusalSink;
@@ -23,7 +24,7 @@ public final class ConnectionRefusals {
                         clock.instant(),
                         AccessRefused.RequestKind.CONNECTION,
                         "unknown peer",
-                        TlsPeer.text(peer),
+                        AddressText.of(peer),
                         what + " at " + listener,
                         reason)));
     }

@@ -19,7 +19,7 @@ import io.zitipekko.transport.channel.hello.HelloAnswer;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.VersionInfo;
-import io.zitipekko.transport.control.Capabilities;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.CtrlChanListeners;
@@ -62,8 +62,8 @@ public final class ControlAcceptor implements ChannelAcceptor {
         byte[] apis = apiAddresses(settings).getBytes(java.nio.charset.StandardCharsets.UTF_8);
         return Headers.builder()
                 .string(ChannelHeaders.HELLO_VERSION, settings.version().toString())
-                .mask(ControlHeader.CAPABILITIES, Capabilities.CONTROLLER_2_1)
-                .mask(ControlHeader.LEGACY_CAPABILITIES, Capabilities.CONTROLLER_2_1)
+                .mask(Capabilities.HEADER, Capabilities.CONTROLLER_2_1)
+                .mask(Capabilities.LEGACY_HEADER, Capabilities.CONTROLLER_2_1)
                 .bytes(ControlHeader.API_ADDRESSES, apis)
                 .bytes(ControlHeader.LEGACY_API_ADDRESSES, apis);
     }

@@ -8,7 +8,7 @@ import io.zitipekko.actors.router.control.ControlMessages;
 import io.zitipekko.actors.router.datamodel.DataModelLoad;
 import io.zitipekko.actors.router.datamodel.StreamedDataModel;
 import io.zitipekko.actors.router.datamodel.StreamedDataModel.Applied;
-import io.zitipekko.actors.router.datamodel.StreamedDataModel.Position;
+import io.zitipekko.actors.router.datamodel.Position;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;

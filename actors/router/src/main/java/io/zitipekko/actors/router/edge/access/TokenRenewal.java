@@ -1,7 +1,10 @@
 package io.zitipekko.actors.router.edge.access;
 
-import io.zitipekko.actors.router.edge.EdgeConnection;
-import io.zitipekko.actors.router.edge.EdgeServices;
+import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.time.Clock;
+import io.zitipekko.actors.router.datamodel.RouterDataModel;
+import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.actors.router.edge.session.AccessToken;
 import io.zitipekko.actors.router.edge.session.AccessTokens;
 import io.zitipekko.actors.router.edge.session.EdgeSession;
@@ -23,15 +26,26 @@ import org.apache.pekko.util.ByteString;
 public final class TokenRenewal {
     private static final int MAX_TOKEN = 16 * 1024;
 
-    private final EdgeConnection connection;
-    private final EdgeServices services;
+    private final Channel channel;
+    private final RouterDataModel model;
+    private final Clock clock;
+    private final SdkCertificates certificates;
     private final AccessTokens tokens;
+    private final BiConsumer<String, AccessToken> renew;
+    private final Consumer<String> close;
 
-    public TokenRenewal(EdgeConnection connection, EdgeServices services) {
-        this.connection = connection;
-        this.services = services;
-        this.tokens =
-                new AccessTokens(services.parts().model(), services.parts().clock());
+    /**
+     * @param renew gives an accepted token to all channels of its API session
+     * @param close closes the channel with a reason
+     */
+    public TokenRenewal(Channel channel, RouterDataModel model, Clock clock, SdkCertificates certificates, BiConsumer<String, AccessToken> renew, Consumer<String> close) {
+        this.channel = channel;
+        this.model = model;
+        this.clock = clock;
+        this.certificates = certificates;
+        this.tokens = new AccessTokens(model, clock);
+        this.renew = renew;
+        this.close = close;
     }
 
     public void update(EdgeSession owner, Message request) {
@@ -59,19 +73,18 @@ public final class TokenRenewal {
             refuse(request, EdgeErrorCode.INVALID_API_SESSION, "invalid token, API session id does not match");
             return;
         }
-        if (access.endedBy(services.parts().model(), services.parts().clock().instant())
+        if (access.endedBy(model, clock.instant())
                 .isPresent()) {
             refuse(request, EdgeErrorCode.INVALID_API_SESSION, "invalid token, revoked");
             return;
         }
         // Check again: the certificate's authority may have lost its trust since the channel opened.
-        if (!services.certificates().admits(connection.channel().peer().certificates())) {
+        if (!certificates.admits(channel.peer().certificates())) {
             refuse(request, EdgeErrorCode.INVALID_API_SESSION, "client certificate is no longer trusted");
             return;
         }
-        services.registry().of(owner.apiSessionId()).forEach(channel -> channel.renew(token, access));
-        connection
-                .channel()
+        renew.accept(token, access);
+        channel
                 .reply(
                         Lane.HIGH,
                         request,
@@ -87,7 +100,7 @@ public final class TokenRenewal {
                         .string(EdgeHeader.STRUCTURED_ERROR, error.toJson())
                         .build(),
                 "code: " + code.code() + ", message: " + text);
-        connection.channel().reply(Lane.HIGH, request, answer);
-        connection.close("token update refused: " + text);
+        channel.reply(Lane.HIGH, request, answer);
+        close.accept("token update refused: " + text);
     }
 }

@@ -3,7 +3,7 @@ package io.zitipekko.actors.router.tunnel.config;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.zitipekko.actors.router.dial.RouteException;
+import io.zitipekko.actors.router.forwarder.RouteException;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.control.RouteErrorCode;
 import java.io.IOException;

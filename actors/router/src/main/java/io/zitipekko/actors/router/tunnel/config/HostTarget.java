@@ -1,6 +1,6 @@
 package io.zitipekko.actors.router.tunnel.config;
 
-import io.zitipekko.actors.router.dial.RouteException;
+import io.zitipekko.actors.router.forwarder.RouteException;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.router.tunnel.config;
 
 import io.zitipekko.actors.model.entity.Precedence;
-import io.zitipekko.actors.router.dial.RouteException;
+import io.zitipekko.actors.router.forwarder.RouteException;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.dial.HttpProxy;

@@ -3,7 +3,7 @@ package io.zitipekko.actors.router.tunnel.host;
 import io.zitipekko.actors.router.circuit.TcpEnd;
 import io.zitipekko.actors.router.dial.EgressDial;
 import io.zitipekko.actors.router.dial.EgressDialer;
-import io.zitipekko.actors.router.dial.RouteException;
+import io.zitipekko.actors.router.forwarder.RouteException;
 import io.zitipekko.actors.router.dial.ServerConnection;
 import io.zitipekko.actors.router.dial.TerminatorState;
 import io.zitipekko.actors.router.tunnel.TunnelParts;

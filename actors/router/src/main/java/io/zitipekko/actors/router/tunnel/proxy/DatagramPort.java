@@ -1,6 +1,5 @@
 package io.zitipekko.actors.router.tunnel.proxy;
 
-import io.zitipekko.actors.router.tunnel.proxy.ServiceDials.Client;
 import io.zitipekko.transport.dial.UdpSocket;
 import io.zitipekko.transport.dial.UdpSocket.Datagram;
 import java.net.InetAddress;

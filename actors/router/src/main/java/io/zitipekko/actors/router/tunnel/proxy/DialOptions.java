@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.router.tunnel.config.InstanceId;
-import io.zitipekko.actors.router.tunnel.proxy.ServiceDials.Client;
 import java.time.Duration;
 import java.util.Map;
 

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.tunnel.proxy;
 
+import io.zitipekko.transport.address.AddressText;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -40,8 +41,6 @@ import org.jspecify.annotations.Nullable;
 final class ServiceDials {
     private static final String TRACE_TYPE = "xgress/tunnel";
 
-    /** A client of a port. */
-    record Client(String protocol, InetSocketAddress address, InetSocketAddress port) {}
 
     /**
      * An open circuit.
@@ -123,10 +122,10 @@ final class ServiceDials {
                                 client.port().getAddress().getHostAddress(),
                                 client.port().getPort())))
                 .putPeerData(
-                        ControlHeader.INITIATOR_LOCAL_ADDRESS, ByteString.copyFromUtf8(TlsPeer.text(client.port())))
+                        ControlHeader.INITIATOR_LOCAL_ADDRESS, ByteString.copyFromUtf8(AddressText.of(client.port())))
                 .putPeerData(
                         ControlHeader.INITIATOR_REMOTE_ADDRESS,
-                        ByteString.copyFromUtf8(TlsPeer.text(client.address())));
+                        ByteString.copyFromUtf8(AddressText.of(client.address())));
         if (keys != null) {
             request.putPeerData(EdgeHeader.PUBLIC_KEY, ByteString.copyFrom(keys.publicKey()));
         }

@@ -134,7 +134,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
         ports.put(port, Optional.empty());
         getContext()
                 .pipeToSelf(
-                        OpenPort.open(
+                        PortOpener.open(
                                 getContext().getSystem(),
                                 port,
                                 dials,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.entity.Precedence;
-import io.zitipekko.actors.router.dial.RouteException;
+import io.zitipekko.actors.router.forwarder.RouteException;
 import io.zitipekko.transport.control.RouteErrorCode;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

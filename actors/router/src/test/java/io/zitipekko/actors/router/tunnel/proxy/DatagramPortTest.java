@@ -3,7 +3,6 @@ package io.zitipekko.actors.router.tunnel.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.router.tunnel.proxy.ServiceDials.Client;
 import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.net.DatagramPacket;

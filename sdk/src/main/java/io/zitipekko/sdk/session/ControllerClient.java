@@ -1,0 +1,310 @@
+package io.zitipekko.sdk.session;
+
+import io.zitipekko.sdk.auth.SessionToken;
+import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.sdk.Internal;
+import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.sdk.login.ControllerSite;
+import io.zitipekko.sdk.login.LoginOptions;
+import io.zitipekko.sdk.login.SecondTokens;
+import io.zitipekko.transport.address.ControllerUrl;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls the client API of a network's controllers. When a controller cannot be reached or cannot serve (5xx, 429), the
+ * next controller gets the call, because all controllers share the API sessions. Thread-safe; nothing blocks.
+ */
+@Internal
+public final class ControllerClient {
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerClient.class);
+    /** Room for a page of services with very long configs. */
+    private static final int MAX_ANSWER = 80 << 20;
+    /** Controllers give no larger pages. */
+    private static final int PAGE = 500;
+
+    private static final int MAX_ITEMS = 100_000;
+    private static final int MAX_CONTROLLERS = 32;
+
+    /** The controllers of a network. Those of the identity file stay, the others are the last known list. */
+    private static final class Controllers {
+        private final List<URI> own;
+        private volatile List<URI> all;
+        private volatile URI preferred;
+        /** Whether another one may be faster: the preferred one has not answered yet, or a call to it has failed. */
+        private volatile boolean inDoubt;
+
+        Controllers(List<URI> own) {
+            this.own = own;
+            this.all = own;
+            this.preferred = own.get(0);
+            this.inDoubt = own.size() > 1;
+        }
+
+        /** All controllers, and first the preferred one. */
+        List<URI> inTurn() {
+            List<URI> now = all;
+            int first = Math.max(0, now.indexOf(preferred));
+            return Stream.concat(now.subList(first, now.size()).stream(), now.subList(0, first).stream())
+                    .toList();
+        }
+
+        boolean serves(URI controller) {
+            return !inDoubt && controller.equals(preferred);
+        }
+
+        void prefer(URI controller) {
+            preferred = controller;
+            inDoubt = false;
+        }
+
+        void doubt(URI controller) {
+            if (controller.equals(preferred)) {
+                inDoubt = true;
+            }
+        }
+
+        void replaceOthers(Stream<URI> others) {
+            all = Stream.concat(own.stream(), others.limit(MAX_CONTROLLERS))
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    private final Controllers controllers;
+    private final Duration timeout;
+    private final SecondTokens seconds;
+    private volatile HttpsCalls http;
+
+    /** @param tls trusted authorities, and the client certificate if there is one */
+    public ControllerClient(List<URI> controllers, SSLContext tls, Duration timeout) {
+        this(controllers, tls, timeout, new SecondTokens(LoginOptions.DEFAULTS.tokens(), Clock.systemUTC()));
+    }
+
+    /** @param seconds source of the external tokens that a policy requires in addition to the session's token */
+    public ControllerClient(List<URI> controllers, SSLContext tls, Duration timeout, SecondTokens seconds) {
+        this.controllers = new Controllers(
+                controllers.stream().map(ZitiIdentityFile::clientApi).distinct().toList());
+        this.timeout = timeout;
+        this.seconds = seconds;
+        this.http = new HttpsCalls(tls, timeout, MAX_ANSWER);
+    }
+
+    private ControllerClient(ControllerClient other) {
+        this.controllers = other.controllers;
+        this.timeout = other.timeout;
+        this.seconds = other.seconds;
+        this.http = other.http;
+    }
+
+    /** A copy that keeps the current client certificate when {@link #use} gives this client another one. */
+    public ControllerClient unchanged() {
+        return new ControllerClient(this);
+    }
+
+    /** Uses another client certificate for the following calls. */
+    public void use(SSLContext tls) {
+        http = new HttpsCalls(tls, timeout, MAX_ANSWER);
+    }
+
+    SecondTokens seconds() {
+        return seconds;
+    }
+
+    /**
+     * Adds controllers of the same network. They get calls when the others fail. Forgets the controllers of the last
+     * call, because the network may have removed them.
+     */
+    public void add(List<URI> others) {
+        controllers.replaceOthers(others.stream().map(ZitiIdentityFile::clientApi));
+    }
+
+    /** As {@link #presentControllers}, for callers that do not need the addresses. */
+    public CompletionStage<Void> discover(String token) {
+        return presentControllers(token).thenAccept(known -> {});
+    }
+
+    /**
+     * Asks a controller for the other controllers of the network, and uses them from now on. Never fails, because the known
+     * controllers are enough.
+     *
+     * @return addresses of the client API at all controllers, and first the address that answered. Empty if the network
+     *     has only one controller, or if no controller answered
+     */
+    public CompletionStage<List<URI>> presentControllers(String token) {
+        return list("/controllers", token).handle((known, failure) -> {
+            if (failure != null) {
+                LOG.debug("could not list the network's other controllers: {}", failure.getMessage());
+                return List.of();
+            }
+            List<URI> listed = known.stream()
+                    .flatMap(controller ->
+                            addresses(controller.path("apiAddresses").path("edge-client")))
+                    .map(ZitiIdentityFile::clientApi)
+                    .toList();
+            add(listed);
+            return known.size() < 2 || listed.isEmpty()
+                    ? List.of()
+                    : Stream.concat(Stream.of(controllers.preferred), listed.stream())
+                            .distinct()
+                            .limit(MAX_CONTROLLERS)
+                            .toList();
+        });
+    }
+
+    private static Stream<URI> addresses(JsonNode urls) {
+        return StreamSupport.stream(urls.spliterator(), false)
+                .filter(url -> url.path("version").asText("v1").equals("v1"))
+                .map(url -> url.path("url").asText(""))
+                .filter(url -> url.startsWith("https://"))
+                .map(ControllerUrl::exact);
+    }
+
+    /**
+     * Completes with the {@code data} of the answer. Fails with {@link ApiException} when the controller answers with
+     * an error, and with {@link ZitiException} when no controller can be reached.
+     */
+    public CompletionStage<JsonNode> get(String path, @Nullable String token) {
+        return call("GET", path, null, token);
+    }
+
+    /** Completes with all items of a list, which it reads page by page. Fails like {@link #get}. */
+    public CompletionStage<List<JsonNode>> list(String path, @Nullable String token) {
+        return page(path, token, new ArrayList<>());
+    }
+
+    private CompletionStage<List<JsonNode>> page(String path, @Nullable String token, List<JsonNode> before) {
+        String query = (path.indexOf('?') < 0 ? "?" : "&") + "limit=" + PAGE + "&offset=" + before.size();
+        return answer("GET", path + query, null, token).thenCompose(answer -> {
+            JsonNode items = answer.path("data");
+            items.forEach(before::add);
+            long total =
+                    answer.path("meta").path("pagination").path("totalCount").asLong(-1);
+            // A page may have fewer items than requested, so compare with the total count. If the controller sends no
+            // total count, a page with fewer items is the last one.
+            boolean more = total < 0 ? items.size() >= PAGE : before.size() < total;
+            return items.isEmpty() || !more || before.size() >= MAX_ITEMS
+                    ? CompletableFuture.completedStage(List.copyOf(before))
+                    : page(path, token, before);
+        });
+    }
+
+    /** Sends this JSON. Completes with the {@code data} of the answer. Fails like {@link #get}. */
+    public CompletionStage<JsonNode> post(String path, JsonNode body, @Nullable String token) {
+        return call("POST", path, body, token);
+    }
+
+    /** Deletes an entity. Completes with the {@code data} of the answer. Fails like {@link #get}. */
+    public CompletionStage<JsonNode> delete(String path, @Nullable String token) {
+        return call("DELETE", path, null, token);
+    }
+
+    private CompletionStage<JsonNode> call(
+            String method, String path, @Nullable JsonNode body, @Nullable String token) {
+        return answer(method, path, body, token).thenApply(answer -> answer.path("data"));
+    }
+
+    private CompletionStage<JsonNode> answer(
+            String method, String path, @Nullable JsonNode body, @Nullable String token) {
+        if (token == null) {
+            return answer(method, path, body, headers(body));
+        }
+        SessionToken session = new SessionToken(token);
+        return seconds.with(session).thenCompose(second -> answer(method, path, body, headers(body, session, second))
+                .exceptionallyCompose(failure -> {
+                    Throwable cause = ZitiException.unwrapped(failure);
+                    return cause instanceof ApiException api
+                                    && api.isUnauthorized()
+                                    && seconds.mayBeReason(session, second)
+                            ? seconds.current()
+                                    .thenCompose(newer -> answer(method, path, body, headers(body, session, newer)))
+                            : CompletableFuture.failedStage(cause);
+                }));
+    }
+
+    private CompletionStage<JsonNode> answer(
+            String method, String path, @Nullable JsonNode body, List<Map.Entry<String, String>> headers) {
+        return atOne(site -> {
+            URI uri = URI.create(site.api() + path);
+            return site.http()
+                    .send(method, uri, headers, body == null ? null : body.toString())
+                    .thenApply(answer -> ApiAnswers.accepted(method, uri, answer));
+        });
+    }
+
+    private static List<Map.Entry<String, String>> headers(@Nullable JsonNode body) {
+        List<Map.Entry<String, String>> headers = new ArrayList<>(List.of(Map.entry("Accept", "application/json")));
+        if (body != null) {
+            headers.add(Map.entry("Content-Type", "application/json"));
+        }
+        return headers;
+    }
+
+    private static List<Map.Entry<String, String>> headers(
+            @Nullable JsonNode body, SessionToken session, Optional<String> second) {
+        List<Map.Entry<String, String>> headers = headers(body);
+        headers.add(session.header());
+        second.map(SessionToken::bearer).ifPresent(headers::add);
+        return headers;
+    }
+
+    /**
+     * Makes several calls at the same controller. When this controller cannot be reached or cannot serve, repeats all
+     * of them at another one.
+     */
+    <T> CompletionStage<T> atOne(Function<ControllerSite, CompletionStage<T>> calls) {
+        return atOne(calls, controllers.inTurn());
+    }
+
+    private <T> CompletionStage<T> atOne(Function<ControllerSite, CompletionStage<T>> calls, List<URI> left) {
+        return serving(left).thenCompose(controller -> calls.apply(new ControllerSite(http, controller))
+                .exceptionallyCompose(failure -> {
+                    Throwable cause = ZitiException.unwrapped(failure);
+                    if (FirstAnswer.isWorthAnotherController(cause)) {
+                        controllers.doubt(controller);
+                        if (left.size() > 1) {
+                            return atOne(
+                                    calls,
+                                    left.stream()
+                                            .filter(other -> !other.equals(controller))
+                                            .toList());
+                        }
+                    }
+                    return CompletableFuture.failedStage(FirstAnswer.explained(controller, cause));
+                }));
+    }
+
+    /** The first of these controllers if it has served the last call, otherwise the one that answers first. */
+    private CompletionStage<URI> serving(List<URI> left) {
+        URI next = left.get(0);
+        CompletionStage<URI> chosen = left.size() == 1 || controllers.serves(next)
+                ? CompletableFuture.completedStage(next)
+                : FirstAnswer.of(http, left);
+        return chosen.thenApply(controller -> {
+            controllers.prefer(controller);
+            return controller;
+        });
+    }
+
+
+}

@@ -1,0 +1,96 @@
+package io.zitipekko.sdk.session;
+
+import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiException;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.http.HttpAnswer;
+import io.zitipekko.sdk.http.HttpsCalls;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Finds a controller that answers. Asks each for its version, which changes nothing and needs no log-in. The next one is
+ * asked a second later, or as soon as one has failed. A machine that is switched off refuses no connection, so the calls
+ * of an application would wait ten seconds for each.
+ */
+final class FirstAnswer {
+    private static final Executor AFTER_A_HEAD_START = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+
+    private final HttpsCalls http;
+    private final List<URI> controllers;
+    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger failed = new AtomicInteger();
+    private final CompletableFuture<URI> first = new CompletableFuture<>();
+
+    private FirstAnswer(HttpsCalls http, List<URI> controllers) {
+        this.http = http;
+        this.controllers = controllers;
+    }
+
+    /**
+     * Asks these controllers.
+     *
+     * @param controllers addresses of the client API, in the order of preference; not empty
+     * @return fails with the last failure when none can serve
+     */
+    static CompletionStage<URI> of(HttpsCalls http, List<URI> controllers) {
+        FirstAnswer search = new FirstAnswer(http, controllers);
+        search.askNext();
+        return search.first;
+    }
+
+    private void askNext() {
+        int index = asked.getAndIncrement();
+        if (first.isDone() || index >= controllers.size()) {
+            return;
+        }
+        AtomicBoolean waits = new AtomicBoolean(true);
+        Runnable further = () -> {
+            if (waits.compareAndSet(true, false)) {
+                askNext();
+            }
+        };
+        AFTER_A_HEAD_START.execute(further);
+        URI controller = controllers.get(index);
+        version(controller).whenComplete((answer, failure) -> {
+            Throwable cause = failure == null ? null : ZitiException.unwrapped(failure);
+            if (cause == null || !isWorthAnotherController(cause)) {
+                first.complete(controller);
+            } else if (failed.incrementAndGet() == controllers.size()) {
+                first.completeExceptionally(explained(controller, cause));
+            } else {
+                further.run();
+            }
+        });
+    }
+
+    private CompletionStage<HttpAnswer> version(URI controller) {
+        URI uri = URI.create(controller + "/version");
+        return http.send("GET", uri, Map.of("Accept", "application/json"), null).thenApply(answer -> {
+            ApiAnswers.accepted("GET", uri, answer);
+            return answer;
+        });
+    }
+
+    static Throwable explained(URI controller, Throwable cause) {
+        return cause instanceof ApiException || cause instanceof ZitiException
+                ? cause
+                : new ZitiException(
+                        ZitiException.Kind.NO_CONTROLLER,
+                        "request to controller " + controller.getAuthority() + " failed: " + Explanation.of(cause),
+                        cause);
+    }
+
+    static boolean isWorthAnotherController(Throwable cause) {
+        return cause instanceof IOException || (cause instanceof ApiException api && api.isUnableToServe());
+    }
+}

@@ -1,0 +1,34 @@
+package io.zitipekko.sdk.session;
+
+import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.login.LoggedIn;
+import io.zitipekko.sdk.login.Login;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Ends API sessions at the controllers. */
+final class Logout {
+    private static final Logger LOG = LoggerFactory.getLogger(Logout.class);
+
+    private Logout() {}
+
+    /** Deletes the API session and revokes its tokens. Completes even when no controller answers. */
+    static CompletionStage<Void> of(ControllerClient client, LoggedIn login) {
+        return client.delete("/current-api-session", login.token().value())
+                .handle((data, failure) -> failure)
+                .thenCompose(failure -> login.renewal()
+                        .map(renewal -> client.atOne(site -> Login.ended(site, renewal))
+                                .handle((done, notRevoked) -> notRevoked))
+                        .orElseGet(() -> CompletableFuture.completedStage(failure)))
+                .thenAccept(failure -> {
+                    if (failure != null) {
+                        LOG.debug(
+                                "could not delete API session {}: {}",
+                                login.sessionId(),
+                                ZitiException.unwrapped(failure).getMessage());
+                    }
+                });
+    }
+}

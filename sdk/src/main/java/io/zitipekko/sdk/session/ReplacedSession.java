@@ -1,0 +1,104 @@
+package io.zitipekko.sdk.session;
+
+import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.login.LoggedIn;
+import io.zitipekko.sdk.login.Login;
+import io.zitipekko.transport.retry.Backoff;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps an old API session alive after a log-in with a renewed certificate has replaced it. Renews its access token
+ * while the session has open connections, because routers close them when its last token expires. Thread-safe; nothing
+ * blocks.
+ */
+final class ReplacedSession {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplacedSession.class);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+
+    private final ActorSystem system;
+    private final ControllerClient client;
+    private final SessionListener listener;
+    private final Backoff backoff;
+    private volatile LoggedIn login;
+    private volatile ApiSession session;
+    private volatile boolean ended;
+
+    /**
+     * @param client uses the certificate that opened the session
+     * @param backoff pauses between attempts while no controller can renew the session
+     */
+    ReplacedSession(
+            ActorSystem system,
+            ControllerClient client,
+            SessionListener listener,
+            Backoff backoff,
+            LoggedIn login,
+            ApiSession session) {
+        this.system = system;
+        this.client = client;
+        this.listener = listener;
+        this.backoff = backoff;
+        this.login = login;
+        this.session = session;
+    }
+
+    /**
+     * Starts to keep the session. Its token may be old, and this machine's clock may be wrong, so it is renewed at once
+     * and then after half of each token's life.
+     */
+    void keep() {
+        renewAfter(FIRST_PAUSE);
+    }
+
+    private void renewAfter(Duration pause) {
+        system.scheduler().scheduleOnce(pause, this::renew, system.dispatcher());
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+
+    /** Ends the session at the controllers. Completes even when no controller answers. */
+    CompletionStage<Void> end() {
+        if (ended) {
+            return CompletableFuture.completedStage(null);
+        }
+        ended = true;
+        return Logout.of(client, login);
+    }
+
+    private void renew() {
+        if (ended) {
+            return;
+        }
+        if (!listener.isUsed(session)) {
+            end();
+            return;
+        }
+        LoggedIn.Renewal renewal = login.renewal().orElseThrow();
+        client.atOne(site -> Login.renewed(site, renewal)).whenComplete((next, failure) -> {
+            if (failure == null) {
+                login = next;
+                session = next.renew(session);
+                listener.onNewToken(session);
+                backoff.reset();
+                renewAfter(session.lifetime().dividedBy(2));
+            } else if (ApiAnswers.isRefusal(failure)) {
+                LOG.debug(
+                        "API session {} will expire with its certificate: {}",
+                        session.id(),
+                        ZitiException.unwrapped(failure).getMessage());
+                ended = true;
+            } else {
+                renewAfter(backoff.next());
+            }
+        });
+    }
+}

@@ -1,0 +1,65 @@
+package io.zitipekko.sdk.session;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pki.AlternativeNames;
+import io.zitipekko.transport.pki.CertificateSubject;
+import io.zitipekko.transport.pki.Csr;
+import io.zitipekko.transport.pki.KeyPairs;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
+
+/**
+ * Gets certificates for connections to routers, for identities that log in without a certificate
+ * (protocol/05 section 5.6).
+ */
+record RouterCertificates(ControllerClient client, TrustAnchors anchors, Clock clock) {
+    /** Gets a new certificate for the API session with this token. */
+    CompletionStage<Identity> issue(String token) {
+        return CompletableFuture.supplyAsync(KeyPairs::p256, ForkJoinPool.commonPool())
+                .thenCompose(keys -> {
+                    Csr csr = Csr.create(CertificateSubject.commonName("api-session"), AlternativeNames.NONE, keys);
+                    ObjectNode body = JsonNodeFactory.instance.objectNode().put("csr", csr.pem());
+                    return client.post("/current-api-session/certificates", body, token)
+                            .thenApply(data -> identity(keys, data));
+                });
+    }
+
+    private Identity identity(KeyPair keys, JsonNode data) {
+        List<X509Certificate> chain = Pem.certificates(data.path("certificate").asText(""));
+        if (!chain.get(0).getPublicKey().equals(keys.getPublic())) {
+            throw new ZitiException("the session certificate from the controller does not match our key");
+        }
+        return Identity.of(chain, keys.getPrivate(), List.of(), anchors);
+    }
+
+    /** Whether two thirds of the certificate's life are over, or will be within 5 s. */
+    boolean isDue(Identity identity) {
+        return untilDue(identity).compareTo(Duration.ofSeconds(5)) <= 0;
+    }
+
+    boolean hasExpired(Identity identity) {
+        return !clock.instant()
+                .isBefore(identity.clientChain().get(0).getNotAfter().toInstant());
+    }
+
+    /** The time until the certificate must be replaced; negative when that time has passed. */
+    Duration untilDue(Identity identity) {
+        X509Certificate leaf = identity.clientChain().get(0);
+        Instant from = leaf.getNotBefore().toInstant();
+        Duration life = Duration.between(from, leaf.getNotAfter().toInstant());
+        return Duration.between(clock.instant(), from.plus(life.multipliedBy(2).dividedBy(3)));
+    }
+}

@@ -1,0 +1,244 @@
+package io.zitipekko.sdk.session;
+
+import io.zitipekko.sdk.auth.ServiceDetail;
+import io.zitipekko.sdk.auth.ApiException;
+import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.sdk.auth.EdgeRouterDetail;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.sdk.Internal;
+import io.zitipekko.sdk.ZitiException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Asks controllers for services, edge routers and service sessions. Remembers services by name, their edge routers and
+ * their service sessions until {@link #forget} or a new API session.
+ */
+@Internal
+public final class ServiceCatalog {
+    private static final String NO_ROUTER =
+            "no edge router is available for it. An edge-router-policy must let this identity use an"
+                    + " online router, and a service-edge-router-policy must allow the service on the same router";
+    /** Number of services that are searched for similar names. */
+    private static final int SIMILAR_AMONG = 500;
+    /** An application may use new services for months. With more than this, all are forgotten. */
+    private static final int MOST = 50_000;
+
+    private record SessionKey(String serviceId, ServiceSession.Type type) {}
+
+    private final ControllerClient client;
+    private final SessionRefresher keeper;
+    private final ServiceNames names;
+    private final ConcurrentHashMap<String, CompletionStage<ServiceDetail>> services = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<SessionKey, CompletionStage<ServiceSession>> sessions = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, CompletionStage<List<EdgeRouterDetail>>> routers =
+            new ConcurrentHashMap<>();
+    private final RouterLists latestRouters = new RouterLists(this::listedRouters, System::nanoTime);
+
+    public ServiceCatalog(ControllerClient client, SessionRefresher keeper) {
+        this.client = client;
+        this.keeper = keeper;
+        this.names = new ServiceNames(filter -> keeper.authenticated(session -> client.get(
+                "/services?limit=" + ServiceNames.MOST_TOGETHER + "&filter="
+                        + URLEncoder.encode(filter, StandardCharsets.UTF_8),
+                session.token())));
+    }
+
+    /** All services that this identity may dial or bind. */
+    public CompletionStage<List<ServiceDetail>> services() {
+        return keeper.authenticated(session -> client.list("/services", session.token()))
+                .thenApply(items -> items.stream().map(ApiAnswers::service).toList());
+    }
+
+    /** Like {@link #services()}, with configs of these types, whatever types the log-in asked for. */
+    public CompletionStage<List<ServiceDetail>> services(Collection<String> configTypes) {
+        String query = configTypes.stream()
+                .map(type -> "configTypes=" + URLEncoder.encode(type, StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&", "?", ""));
+        return keeper.authenticated(session -> client.list("/services" + query, session.token()))
+                .thenApply(items -> items.stream().map(ApiAnswers::service).toList());
+    }
+
+    /** The service of this name; empty when there is none that this identity may use. */
+    public CompletionStage<Optional<ServiceDetail>> service(String name) {
+        return names.find(name);
+    }
+
+    /**
+     * Like {@link #service}, but remembers the service, and fails when there is none. The failure lists similar names.
+     */
+    public CompletionStage<ServiceDetail> knownService(String name) {
+        return remembered(services, name, () -> service(name)
+                .thenCompose(
+                        found -> found.isPresent() ? CompletableFuture.completedStage(found.get()) : missing(name)));
+    }
+
+    private CompletionStage<ServiceDetail> missing(String name) {
+        return keeper.authenticated(session -> client.get("/services?limit=" + SIMILAR_AMONG, session.token()))
+                .handle((items, failure) -> {
+                    List<String> names = new ArrayList<>();
+                    if (failure == null) {
+                        items.forEach(item -> names.add(item.path("name").asText()));
+                    }
+                    List<String> similar = SimilarNames.of(name, names);
+                    throw new ZitiException(
+                            ZitiException.Kind.NO_SERVICE,
+                            "service '" + name
+                                    + "' does not exist, or no policy lets this identity dial or bind it"
+                                    + (similar.isEmpty()
+                                            ? ""
+                                            : " (similar names: " + String.join(", ", similar) + ")"));
+                });
+    }
+
+    /** The service session for dialing or binding a service; remembered. */
+    public CompletionStage<ServiceSession> session(ServiceDetail service, ServiceSession.Type type) {
+        return remembered(sessions, new SessionKey(service.id(), type), () -> create(service, type))
+                .thenCompose(this::withTokenInForce);
+    }
+
+    /** Adds the API session's current token, which may be newer than the remembered service session. */
+    private CompletionStage<ServiceSession> withTokenInForce(ServiceSession session) {
+        return keeper.session()
+                .thenApply(now -> now.id().equals(session.apiSession().id()) ? session.with(now) : session);
+    }
+
+    private CompletionStage<ServiceSession> create(ServiceDetail service, ServiceSession.Type type) {
+        ObjectNode body = JsonNodeFactory.instance
+                .objectNode()
+                .put("serviceId", service.id())
+                .put("type", type.wire());
+        ApiSession[] used = new ApiSession[1];
+        return keeper.authenticated(session -> {
+                    used[0] = session;
+                    return client.post("/sessions", body, session.token());
+                })
+                .handle((data, failure) -> {
+                    if (failure != null) {
+                        Throwable cause = ZitiException.unwrapped(failure);
+                        // The service may have been deleted, and another service may have the same name.
+                        forget(service, type);
+                        throw new ZitiException(
+                                isWithoutRouter(cause) ? ZitiException.Kind.NO_ROUTER : ZitiException.Kind.OTHER,
+                                "no " + type.wire() + " session for service '" + service.name() + "': "
+                                        + (isWithoutRouter(cause) ? NO_ROUTER : cause.getMessage()),
+                                cause);
+                    }
+                    return ServiceSession.of(type, data, used[0]);
+                });
+    }
+
+    private static boolean isWithoutRouter(Throwable cause) {
+        return cause instanceof ApiException api && api.code().equals("NO_EDGE_ROUTERS_AVAILABLE");
+    }
+
+    private <K, V> CompletionStage<V> remembered(
+            ConcurrentHashMap<K, CompletionStage<V>> map, K key, Supplier<CompletionStage<V>> source) {
+        CompletionStage<V> known = map.get(key);
+        if (known != null) {
+            return known;
+        }
+        if (map.size() >= MOST) {
+            // Together, because an old list of routers would count as a new one.
+            forgetAll();
+        }
+        CompletableFuture<V> promised = new CompletableFuture<>();
+        CompletionStage<V> raced = map.putIfAbsent(key, promised);
+        if (raced != null) {
+            return raced;
+        }
+        source.get().whenComplete((value, failure) -> {
+            if (failure == null) {
+                promised.complete(value);
+            } else {
+                map.remove(key, promised);
+                promised.completeExceptionally(ZitiException.unwrapped(failure));
+            }
+        });
+        return promised;
+    }
+
+    /** All edge routers that this identity may use. */
+    public CompletionStage<List<EdgeRouterDetail>> edgeRouters() {
+        return keeper.authenticated(session -> client.list("/current-identity/edge-routers", session.token()))
+                .thenApply(items -> items.stream().map(ApiAnswers::edgeRouter).toList());
+    }
+
+    /**
+     * The edge routers through which this identity may use a service; at most some minutes old. Fails when there is
+     * none.
+     */
+    public CompletionStage<List<EdgeRouterDetail>> edgeRouters(ServiceDetail service) {
+        return remembered(
+                        routers, service.id(), () -> listedRouters(service.id()).thenApply(found -> {
+                            if (found.isEmpty()) {
+                                throw new ZitiException(
+                                        ZitiException.Kind.NO_ROUTER, "service '" + service.name() + "': " + NO_ROUTER);
+                            }
+                            return found;
+                        }))
+                .thenApply(first -> latestRouters.latest(service.id(), first));
+    }
+
+    /** The edge routers for a service session. Those that came with it may be hours old. */
+    public List<EdgeRouterDetail> edgeRouters(ServiceDetail service, ServiceSession session) {
+        return latestRouters.latest(service.id(), session.edgeRouters());
+    }
+
+    private CompletionStage<List<EdgeRouterDetail>> listedRouters(String serviceId) {
+        return keeper.authenticated(session -> client.get("/services/" + serviceId + "/edge-routers", session.token()))
+                .thenApply(data -> ApiAnswers.edgeRouters(data.path("edgeRouters")));
+    }
+
+    /**
+     * Forgets a service, its edge routers and its service session of this type. Call this after a refusal, because they
+     * may have changed.
+     */
+    public void forget(ServiceDetail service, ServiceSession.Type type) {
+        services.remove(service.name());
+        routers.remove(service.id());
+        latestRouters.forget(service.id());
+        sessions.remove(new SessionKey(service.id(), type));
+    }
+
+    /** Forgets the service sessions of a service. A new service session comes with the current list of edge routers. */
+    public void forgetSessions(String name) {
+        CompletionStage<ServiceDetail> known = services.get(name);
+        if (known != null) {
+            known.thenAccept(
+                    service -> sessions.keySet().removeIf(key -> key.serviceId().equals(service.id())));
+        }
+    }
+
+    /** Forgets the service of this name. Another service may have the same name after a deletion. */
+    public void forget(String name) {
+        services.remove(name);
+    }
+
+    /**
+     * Forgets everything. Call this after a log-in, because the service sessions of another API session are useless.
+     */
+    public void forgetAll() {
+        services.clear();
+        sessions.clear();
+        routers.clear();
+        latestRouters.forgetAll();
+    }
+
+    /** The controller's data about this identity. */
+    public CompletionStage<JsonNode> currentIdentity() {
+        return keeper.authenticated(session -> client.get("/current-identity", session.token()));
+    }
+}

@@ -1,0 +1,60 @@
+package io.zitipekko.sdk.session;
+
+import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.sdk.auth.EdgeRouterDetail;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.sdk.Internal;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The permission to dial or to bind one service, with its token for edge routers (protocol/05 section 9).
+ *
+ * @param token secret that edge routers check; the SDK does not read it
+ * @param edgeRouters edge routers that accept the token
+ * @param apiSession API session to which the service session belongs
+ */
+@Internal
+public record ServiceSession(
+        String id, Type type, String token, List<EdgeRouterDetail> edgeRouters, ApiSession apiSession) {
+    /** The permitted use of the service. */
+    public enum Type {
+        DIAL("Dial"),
+        BIND("Bind");
+
+        private final String wire;
+
+        Type(String wire) {
+            this.wire = wire;
+        }
+
+        String wire() {
+            return wire;
+        }
+    }
+
+    public ServiceSession {
+        Objects.requireNonNull(token, "token");
+        edgeRouters = List.copyOf(edgeRouters);
+    }
+
+    static ServiceSession of(Type type, JsonNode data, ApiSession apiSession) {
+        String token = data.path("token").asText("");
+        if (token.isEmpty()) {
+            throw new IllegalArgumentException("the controller's response has no service session token");
+        }
+        return new ServiceSession(
+                data.path("id").asText(""), type, token, ApiAnswers.edgeRouters(data.path("edgeRouters")), apiSession);
+    }
+
+    /** A copy with the current state of the API session. */
+    ServiceSession with(ApiSession now) {
+        return new ServiceSession(id, type, token, edgeRouters, now);
+    }
+
+    @Override
+    public String toString() {
+        return "ServiceSession[" + id + ", " + type + "]";
+    }
+}
