@@ -1,5 +1,7 @@
 package io.zitipekko.command;
 
+import org.apache.pekko.stream.javadsl.Tcp;
+import java.net.ServerSocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,7 +10,6 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.zitipekko.transport.dial.UdpSocket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 @Isolated("reads all lines that Pekko writes about sockets")
 final class NodeLogTest {
     @Test
-    void aTakenUdpPortAddsNoStackTracesToOurLine() throws Exception {
+    void aTakenPortAddsNoStackTracesToOurLine() throws Exception {
         LoggerContext node = new LoggerContext();
         JoranConfigurator configurator = new JoranConfigurator();
         configurator.setContext(node);
@@ -37,9 +38,8 @@ final class NodeLogTest {
         pekko.setAdditive(false);
         ActorSystem system = ActorSystem.create("taken-port");
 
-        try (DatagramSocket taken = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            Source.<UdpSocket.Datagram>maybe()
-                    .viaMat(UdpSocket.bind(system, (InetSocketAddress) taken.getLocalSocketAddress()), Keep.right())
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Tcp.get(system).bind(taken.getInetAddress().getHostAddress(), taken.getLocalPort())
                     .to(Sink.ignore())
                     .run(system);
             await().until(() -> !lines.list.isEmpty());

@@ -5,7 +5,6 @@ import com.sun.jna.Memory;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
-import io.zitipekko.transport.dial.UdpSocket.Datagram;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.Inet4Address;
@@ -48,7 +47,6 @@ final class LinuxUdp {
     private static final int CONTROL = 104;
     private static final int DATA = 232;
     private static final int CMSG_HEADER = 16;
-    private static final int LONGEST = 65_535;
 
     private static final boolean USABLE = link();
 
@@ -134,7 +132,7 @@ final class LinuxUdp {
     /** Blocks for up to a second. Null if nothing has arrived. */
     @Nullable
     Datagram receive() throws IOException {
-        incoming.lengths(CONTROL - NAME, DATA - CONTROL, LONGEST);
+        incoming.lengths(CONTROL - NAME, DATA - CONTROL, Datagram.MAX_BYTES);
         int length;
         try {
             length = (int) C.recvmsg(descriptor, incoming.memory, 0);
@@ -152,10 +150,8 @@ final class LinuxUdp {
 
     /** Does not block. Drops the datagram if the socket has no room, or is closed. */
     synchronized void send(Datagram datagram) throws IOException {
-        int size = datagram.data().size();
-        if (size > LONGEST) {
-            throw new IOException("it has " + size + " bytes (expected: at most 65,507)");
-        }
+        datagram.checkSize();
+int size = datagram.data().size();
         if (closed) {
             return;
         }
@@ -191,7 +187,7 @@ final class LinuxUdp {
 
     /** The arguments of {@code recvmsg} and {@code sendmsg}. */
     private static final class Message {
-        final Memory memory = new Memory(DATA + LONGEST);
+        final Memory memory = new Memory(DATA + Datagram.MAX_BYTES);
         final ByteBuffer fields = memory.getByteBuffer(0, memory.size()).order(ByteOrder.nativeOrder());
 
         Message() {

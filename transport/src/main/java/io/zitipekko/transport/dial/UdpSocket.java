@@ -1,5 +1,8 @@
 package io.zitipekko.transport.dial;
 
+import org.apache.pekko.stream.stage.AsyncCallback;
+import java.net.BindException;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
@@ -19,11 +22,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Terminated;
-import org.apache.pekko.io.Inet;
-import org.apache.pekko.io.Udp;
-import org.apache.pekko.io.UdpMessage;
 import org.apache.pekko.japi.Pair;
-import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
@@ -40,11 +39,9 @@ import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import scala.Tuple2;
-import scala.runtime.BoxedUnit;
 
 /**
- * A UDP socket.
+ * A UDP socket. The stage sends, and the {@link UdpSelector} receives for it.
  *
  * <pre>
  *           +-----------+
@@ -60,37 +57,18 @@ import scala.runtime.BoxedUnit;
  *
  * <p><b>Completes when</b> {@code in} completes or {@code out} is cancelled, because UDP has no end of one direction
  *
- * <p><b>Fails when</b> the socket cannot be opened, or when nobody listens at its only server. Another socket that ends
- * by itself is opened again at the same address
+ * <p><b>Fails when</b> the socket cannot be opened, or when nobody listens at its only server
  */
 public final class UdpSocket
         extends AbstractGraphStageWithMaterializedValue<
-                FlowShape<UdpSocket.Datagram, UdpSocket.Datagram>, CompletionStage<UdpSocket.Bound>> {
+                FlowShape<Datagram, Datagram>, CompletionStage<UdpSocket.Bound>> {
     private static final Logger LOG = LoggerFactory.getLogger(UdpSocket.class);
 
     private static final int MOST_WAITING = 256 << 10;
-    /** No datagram is longer. Longer data would only take memory before it is refused. */
-    private static final int LONGEST = 65_535;
     /** Memory that a datagram needs beside its data. */
     private static final int OVERHEAD = 256;
 
-    private static final Duration UNBINDING = Duration.ofSeconds(5);
-    /** The address of a socket that was just closed becomes free when Pekko's selector runs next. */
-    private static final int OPENING_TRIES = 10;
 
-    private static final Duration NEXT_TRY = Duration.ofMillis(100);
-
-    /**
-     * A datagram in either direction.
-     *
-     * @param peer the receiver or sender
-     * @param local our address to which it came, or from which it leaves; null for that of the socket
-     */
-    public record Datagram(InetSocketAddress peer, ByteString data, @Nullable InetAddress local) {
-        public Datagram(InetSocketAddress peer, ByteString data) {
-            this(peer, data, null);
-        }
-    }
 
     /**
      * An open socket.
@@ -152,6 +130,10 @@ public final class UdpSocket
                 .mapMaterializedValue(nothing -> CompletableFuture.failedFuture(reason));
     }
 
+    static IllegalStateException cannotOpen(InetSocketAddress address, Exception reason) {
+        return new IllegalStateException("UDP address " + AddressText.of(address) + " cannot be opened: " + Explanation.of(reason));
+    }
+
     static void warnOfDrop(InetSocketAddress socket, Datagram datagram, Exception reason) {
         LOG.warn(
                 "UDP port {}: dropped a datagram of {} bytes to {} (further drops are not logged): {}",
@@ -172,41 +154,21 @@ public final class UdpSocket
         return Pair.create(new Logic(bound), bound);
     }
 
-    /** The socket has taken a datagram. */
-    private enum Taken implements Udp.Event {
-        INSTANCE
-    }
-
-    /** It is time to try the address again. */
-    private enum TryAgain {
-        INSTANCE
-    }
-
-    /** Keeps the channel, because Pekko's actor closes the socket when a datagram cannot be sent. */
-    private static final class KeptChannel extends Inet.DatagramChannelCreator {
-        private volatile @Nullable DatagramChannel channel;
-
-        @Override
-        public DatagramChannel create() throws Exception {
-            DatagramChannel created = super.create();
-            channel = created;
-            return created;
-        }
-    }
-
     private final class Logic extends GraphStageLogic {
         private final CompletableFuture<Bound> bound;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
-        private final ArrayDeque<Datagram> arrived = new ArrayDeque<>();
+        private final UdpSelector selector = UdpSelector.get(system);
+        private final AsyncCallback<Runnable> inStage = createAsyncCallback(Runnable::run);
         private final @Nullable UdpServer server = servers.isEmpty() ? null : new UdpServer(servers);
-        private int waiting;
-        private InetSocketAddress address = local;
-        private KeptChannel kept = new KeptChannel();
-        /** Pekko's actor of the socket; null while the socket is being opened. */
-        private @Nullable ActorRef socket;
+        private final LogOnce drops = new LogOnce();
+        /** At most one datagram, besides those that the server's previous address has refused. */
+        private final ArrayDeque<Datagram> unsent = new ArrayDeque<>();
 
-        private boolean warned;
-        private int tries;
+        private InetSocketAddress address = local;
+        /** Null between two addresses of the server. */
+        private @Nullable Socket socket;
+        /** Completes when the address of the last closed socket is free. */
+        private CompletionStage<Done> released = CompletableFuture.completedStage(Done.done());
 
         Logic(CompletableFuture<Bound> bound) {
             super(shape);
@@ -217,20 +179,9 @@ public final class UdpSocket
                     Datagram datagram = grab(in);
                     if (server != null) {
                         server.sending(datagram.data());
-                        datagram = new Datagram(server.address(), datagram.data());
                     }
-                    try {
-                        if (trySend(datagram)) {
-                            pull(in);
-                        } else if (socket != null) {
-                            // The actor waits until the socket has room.
-                            socket.tell(
-                                    UdpMessage.send(datagram.data(), datagram.peer(), Taken.INSTANCE),
-                                    stageActor().ref());
-                        }
-                    } catch (PortUnreachableException e) {
-                        refused();
-                    }
+                    unsent.add(datagram);
+                    considerSend();
                 }
             });
             setHandler(out, new AbstractOutHandler() {
@@ -243,178 +194,147 @@ public final class UdpSocket
 
         @Override
         public void preStart() {
-            getStageActor(sent -> {
-                onMessage(sent);
-                return BoxedUnit.UNIT;
-            });
             open();
         }
 
         private void open() {
-            kept = new KeptChannel();
-            ask(UdpMessage.bind(stageActor().ref(), address, List.of(kept)));
-        }
-
-        private void ask(Udp.Command command) {
-            Udp.get(system).manager().tell(command, stageActor().ref());
-        }
-
-        /**
-         * Sends the datagram, or drops it when it cannot be sent. False if the socket has no room now.
-         *
-         * @throws PortUnreachableException when nobody listens at the only server
-         */
-        private boolean trySend(Datagram datagram) throws PortUnreachableException {
-            DatagramChannel channel = kept.channel;
-            int size = datagram.data().size();
-            if (socket == null || channel == null) {
-                return true;
-            }
             try {
-                if (size > LONGEST) {
-                    throw new IOException("it has " + size + " bytes (expected: at most 65,507)");
+                Socket opened = new Socket(DatagramChannel.open());
+                socket = opened;
+                opened.channel.bind(local);
+                if (server != null) {
+                    // Linux tells only a connected socket that nobody listens at the server.
+                    opened.channel.connect(server.address());
                 }
-                return channel.send(datagram.data().asByteBuffer(), datagram.peer()) == size;
-            } catch (PortUnreachableException e) {
-                throw e;
+                address = (InetSocketAddress) opened.channel.getLocalAddress();
+                selector.register(opened.channel, opened);
             } catch (IOException | IllegalArgumentException e) {
-                // The end of a socket is told or repaired by itself.
-                if (!warned && channel.isOpen()) {
-                    warned = true;
-                    warnOfDrop(address, datagram, e);
-                }
-                return true;
+                fail(server == null || e instanceof BindException ? cannotOpen(local, e) : e);
+                return;
             }
+            bound.complete(new Bound(address, closed));
+            considerSend();
         }
 
-        private void onMessage(Tuple2<ActorRef, Object> sent) {
-            Object message = sent._2();
-            if (message instanceof Udp.Bound opened) {
-                socket = sent._1();
-                tries = 0;
-                stageActor().watch(sent._1());
-                address = opened.localAddress();
-                if (server == null || connect(server.address())) {
-                    bound.complete(new Bound(address, closed));
-                    resume();
-                }
-            } else if (message instanceof Udp.Received received) {
-                if (server != null) {
-                    if (!received.sender().equals(server.address())) {
+        private void considerSend() {
+            Socket current = socket;
+            if (current == null) {
+                return;
+            }
+            for (; !unsent.isEmpty(); unsent.remove()) {
+                Datagram next = unsent.element();
+                Datagram datagram = server == null ? next : new Datagram(server.address(), next.data());
+                try {
+                    datagram.checkSize();
+                    if (current.channel.send(datagram.data().asByteBuffer(), datagram.peer()) < datagram.data().size()) {
+                        selector.awaitRoom(current.channel);
                         return;
                     }
-                    server.settle();
-                }
-                int size = received.data().size() + OVERHEAD;
-                if (waiting + size <= MOST_WAITING) {
-                    arrived.add(new Datagram(received.sender(), received.data()));
-                    waiting += size;
-                    considerPush();
-                }
-            } else if (message == Taken.INSTANCE
-                    || message instanceof Udp.CommandFailed failed && failed.cmd() instanceof Udp.Send) {
-                // A datagram that cannot be sent is lost, as on the way.
-                pullOnce();
-            } else if (message instanceof Udp.CommandFailed && ++tries < OPENING_TRIES) {
-                system.scheduler()
-                        .scheduleOnce(NEXT_TRY, stageActor().ref(), TryAgain.INSTANCE, system.dispatcher(), null);
-            } else if (message == TryAgain.INSTANCE) {
-                open();
-            } else if (message instanceof Udp.CommandFailed) {
-                IllegalStateException reason = new IllegalStateException(
-                        "UDP address " + AddressText.of(address) + " cannot be opened: " + reasonOfSystem());
-                bound.completeExceptionally(reason);
-                failStage(reason);
-            } else if (message instanceof Terminated && server != null) {
-                socket = null;
-                // Pekko's actor ends when it reads the error, and does not pass it on.
-                if (server.moveOn()) {
-                    address = local;
-                    open();
-                } else {
-                    failStage(new PortUnreachableException(
-                            "nothing is listening at UDP port " + AddressText.of(server.address())));
-                }
-            } else if (message instanceof Terminated) {
-                socket = null;
-                // The address becomes free when Pekko's selector runs next, and another socket makes it run.
-                ask(UdpMessage.simpleSender());
-            } else if (message instanceof Udp.SimpleSenderReady) {
-                LOG.warn("UDP port {}: the socket closed, reopening it", address.getPort());
-                system.stop(sent._1());
-                open();
-            }
-        }
-
-        /** The socket is open. Sends what another address of the server has refused. */
-        private void resume() {
-            try {
-                if (server != null) {
-                    for (ByteString data : server.undelivered()) {
-                        trySend(new Datagram(server.address(), data));
+                } catch (PortUnreachableException e) {
+                    onFailed(current, e);
+                    return;
+                } catch (IOException | IllegalArgumentException e) {
+                    if (drops.isDue()) {
+                        warnOfDrop(address, datagram, e);
                     }
                 }
-                pullOnce();
-            } catch (PortUnreachableException e) {
-                refused();
             }
-        }
-
-        /** Ends the socket, as Pekko's actor does when it is the one that gets the error. */
-        private void refused() {
-            if (socket != null) {
-                system.stop(socket);
-            }
-        }
-
-        /** Pekko does not pass on the reason, so ask the system again. */
-        private String reasonOfSystem() {
-            try (DatagramChannel trial = DatagramChannel.open()) {
-                trial.bind(address);
-                return "another process used the port a moment ago: try again";
-            } catch (IOException e) {
-                return Explanation.of(e);
-            }
-        }
-
-        /** Linux tells only a connected socket that nobody listens at the server. False if the stage has failed. */
-        private boolean connect(InetSocketAddress peer) {
-            DatagramChannel channel = kept.channel;
-            try {
-                if (channel != null) {
-                    channel.connect(peer);
-                    address = (InetSocketAddress) channel.getLocalAddress();
-                }
-                return true;
-            } catch (IOException e) {
-                bound.completeExceptionally(e);
-                failStage(e);
-                return false;
-            }
-        }
-
-        private void pullOnce() {
             if (!hasBeenPulled(in)) {
                 pull(in);
             }
         }
 
         private void considerPush() {
-            Datagram next = isAvailable(out) ? arrived.poll() : null;
+            Datagram next = socket != null && isAvailable(out) ? socket.poll() : null;
             if (next != null) {
-                waiting -= next.data().size() + OVERHEAD;
                 push(out, next);
+            }
+        }
+
+        private void onReceived(Socket from) {
+            if (server != null && from == socket) {
+                server.settle();
+            }
+            considerPush();
+        }
+
+        private void onFailed(Socket failed, IOException reason) {
+            if (failed != socket) {
+                return;
+            }
+            close();
+            if (server != null && server.moveOn()) {
+                unsent.clear();
+                server.undelivered().forEach(data -> unsent.add(new Datagram(servers.get(0), data)));
+                var unused = released.thenRun(() -> inStage.invoke(this::open));
+            } else if (server != null && reason instanceof PortUnreachableException) {
+                fail(new PortUnreachableException("nobody listens at UDP port " + AddressText.of(server.address())));
+            } else {
+                fail(reason);
+            }
+        }
+
+        private void fail(Exception reason) {
+            bound.completeExceptionally(reason);
+            failStage(reason);
+        }
+
+        private void close() {
+            if (socket != null) {
+                released = selector.close(socket.channel);
+                socket = null;
             }
         }
 
         @Override
         public void postStop() {
             bound.completeExceptionally(new IllegalStateException("the UDP socket was closed"));
-            if (socket == null) {
-                closed.complete(Done.getInstance());
-            } else {
-                Patterns.gracefulStop(socket, UNBINDING, UdpMessage.unbind())
-                        .whenComplete((stopped, late) -> closed.complete(Done.getInstance()));
+            close();
+            var unused = released.thenAccept(closed::complete);
+        }
+
+        /** A channel, and its datagrams on their way from the selector's thread to the stage. */
+        private final class Socket implements UdpSelector.Listener {
+            final DatagramChannel channel;
+            private final ArrayDeque<Datagram> arrived = new ArrayDeque<>();
+            private int waiting;
+
+            Socket(DatagramChannel channel) {
+                this.channel = channel;
+            }
+
+            @Override
+            public void received(Datagram datagram) {
+                if (offer(datagram)) {
+                    inStage.invoke(() -> onReceived(this));
+                }
+            }
+
+            @Override
+            public void hasRoom() {
+                inStage.invoke(Logic.this::considerSend);
+            }
+
+            @Override
+            public void failed(IOException reason) {
+                inStage.invoke(() -> onFailed(this, reason));
+            }
+
+            /** Whether it is the only one that waits. The stage finds the others when it is pulled. */
+            private synchronized boolean offer(Datagram datagram) {
+                int size = datagram.data().size() + OVERHEAD;
+                if (waiting + size > MOST_WAITING) {
+                    return false;
+                }
+                waiting += size;
+                arrived.add(datagram);
+                return arrived.size() == 1;
+            }
+
+            synchronized @Nullable Datagram poll() {
+                Datagram next = arrived.poll();
+                waiting -= next == null ? 0 : next.data().size() + OVERHEAD;
+                return next;
             }
         }
     }

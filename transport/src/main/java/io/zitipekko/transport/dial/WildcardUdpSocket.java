@@ -1,8 +1,8 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.dial.UdpSocket.Bound;
-import io.zitipekko.transport.dial.UdpSocket.Datagram;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class WildcardUdpSocket {
 
     private final LinuxUdp socket;
     private final InetSocketAddress address;
-    private boolean warned;
+    private final LogOnce drops = new LogOnce();
 
     private WildcardUdpSocket(InetSocketAddress wanted) throws IOException {
         this.socket = LinuxUdp.open(wanted.getPort());
@@ -48,8 +48,7 @@ final class WildcardUdpSocket {
                     Source.<Datagram>queue(MOST_WAITING, OverflowStrategy.backpressure()),
                     (sent, arrived) -> CompletableFuture.completedFuture(opened.start(arrived)));
         } catch (IOException e) {
-            return UdpSocket.failed(new IllegalStateException(
-                    "UDP address " + AddressText.of(wanted) + " cannot be opened: " + Explanation.of(e)));
+            return UdpSocket.failed(UdpSocket.cannotOpen(wanted, e));
         }
     }
 
@@ -89,8 +88,7 @@ final class WildcardUdpSocket {
         try {
             socket.send(datagram);
         } catch (IOException e) {
-            if (!warned) {
-                warned = true;
+            if (drops.isDue()) {
                 UdpSocket.warnOfDrop(address, datagram, e);
             }
         }

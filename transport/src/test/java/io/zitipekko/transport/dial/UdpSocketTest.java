@@ -1,10 +1,11 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.address.FreePorts;
+import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.transport.dial.UdpSocket.Bound;
-import io.zitipekko.transport.dial.UdpSocket.Datagram;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramPacket;
@@ -41,7 +42,7 @@ final class UdpSocketTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final Duration PATIENCE = Duration.ofSeconds(25);
 
-    private final ActorSystem system = ActorSystem.create("udp-test");
+    private final ActorSystem system = ActorSystem.create("udp-test-" + UUID.randomUUID());
 
     @AfterEach
     void stop() {
@@ -112,21 +113,6 @@ final class UdpSocketTest {
                 .withMessageContaining("this machine has no such address");
     }
 
-    @Test
-    void aSocketThatHasEndedIsOpenedAgain() throws Exception {
-        InetSocketAddress port = echo();
-
-        try (DatagramSocket sender = new DatagramSocket(0, LOOPBACK)) {
-            await().until(() -> isAnswered(sender, port));
-            ActorRef socket = system.actorSelection("/system/IO-UDP-FF/selectors/*/*")
-                    .resolveOne(PATIENCE)
-                    .toCompletableFuture()
-                    .get();
-            Patterns.gracefulStop(socket, PATIENCE).toCompletableFuture().get();
-
-            await().atMost(PATIENCE).until(() -> isAnswered(sender, port));
-        }
-    }
 
     @Test
     void aServerThatHasStoppedEndsItsSendersFlow() throws Exception {
@@ -260,5 +246,39 @@ final class UdpSocketTest {
                     .withThrowableThat()
                     .withMessageContaining("the port is already in use");
         }
+    }
+
+    @Test
+    void anAddressIsFreeAsSoonAsItsSocketIsReportedClosed() throws Exception {
+        InetSocketAddress address = new InetSocketAddress(LOOPBACK, FreePorts.neighbors(1));
+        for (int i = 0; i < 50; i++) {
+            Pair<CompletableFuture<Optional<Datagram>>, CompletionStage<Bound>> socket = Source.<Datagram>maybe()
+                    .viaMat(UdpSocket.bind(system, address), Keep.both())
+                    .to(Sink.ignore())
+                    .run(system);
+            Bound bound = socket.second().toCompletableFuture().get();
+
+            socket.first().complete(Optional.empty());
+
+            assertThat(bound.closed()).succeedsWithin(PATIENCE);
+        }
+    }
+
+    @Test
+    void manySocketsShareOneThreadThatStopsWithTheSystem() throws Exception {
+        try (DatagramSocket sender = new DatagramSocket(0, LOOPBACK)) {
+            for (int i = 0; i < 100; i++) {
+                InetSocketAddress port = echo();
+                await().pollDelay(Duration.ZERO).atMost(PATIENCE).until(() -> isAnswered(sender, port));
+            }
+        }
+        List<Thread> selectors = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals(system.name() + "-ziti.udp-selector"))
+                .toList();
+        assertThat(selectors).hasSize(1);
+
+        system.terminate();
+
+        await().atMost(PATIENCE).until(() -> !selectors.get(0).isAlive());
     }
 }
