@@ -1,5 +1,6 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.eventloop.PekkoHooks;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.OneForOneStrategy;
@@ -35,6 +36,7 @@ final class ConnectRaces extends AbstractActor {
     public Receive createReceive() {
         return receiveBuilder()
                 .match(Tcp.Connect.class, wanted -> getContext().actorOf(ConnectRace.props(names, wanted, getSender())))
+                .matchAny(unknown -> PekkoHooks.missing("the TCP stage sends the dialer an unknown message, so outgoing connections may hang"))
                 .build();
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.eventloop.PekkoHooks;
 import java.net.InetSocketAddress;
 
 /** The local address of a connection together with the remote one. Pekko's stage passes on only the local address. */
@@ -18,6 +19,7 @@ final class ConnectedAddress extends InetSocketAddress {
             return new TcpConnection(
                     connected.remote, new InetSocketAddress(connected.getAddress(), connected.getPort()));
         }
+        PekkoHooks.missing("the TCP stage does not pass on the dialer's address, so outgoing connections fail");
         throw new IllegalStateException("the connection " + local + " was not opened by this dialer");
     }
 }

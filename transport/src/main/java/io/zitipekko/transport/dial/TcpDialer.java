@@ -1,5 +1,6 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.eventloop.PekkoHooks;
 import io.zitipekko.transport.eventloop.KeepAlive;
 import io.zitipekko.transport.eventloop.ReadAhead;
 import java.net.InetAddress;
@@ -38,6 +39,7 @@ public final class TcpDialer implements Extension {
     private final NameLookUps names;
 
     private TcpDialer(ExtendedActorSystem system) {
+        PekkoHooks.check(system);
         NameResolver resolver = system.settings()
                 .setup()
                 .get(NameResolver.Choice.class)

@@ -51,6 +51,11 @@ final class EventLoopExecutor extends AbstractExecutorService {
         maxNanos = settings.maxTime().toNanos();
     }
 
+    /** Pekko names a thread after its dispatcher. {@link PekkoHooks} warns if it stops doing so. */
+    static boolean isSelector(Thread thread) {
+        return thread.getName().contains(SELECTOR_DISPATCHER);
+    }
+
     @Override
     public void execute(Runnable task) {
         Loop loop = loops.get();
@@ -143,7 +148,7 @@ final class EventLoopExecutor extends AbstractExecutorService {
         }
 
         static Loop ofCurrentThread() {
-            return new Loop(Thread.currentThread().getName().contains(SELECTOR_DISPATCHER));
+            return new Loop(isSelector(Thread.currentThread()));
         }
     }
 }

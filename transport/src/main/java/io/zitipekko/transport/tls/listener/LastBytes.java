@@ -1,5 +1,6 @@
 package io.zitipekko.transport.tls.listener;
 
+import io.zitipekko.transport.eventloop.PekkoHooks;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketAddress;
@@ -27,6 +28,9 @@ final class LastBytes extends Inet.AbstractSocketOption {
     /** Sockets whose connections are not announced yet. */
     private final Map<Ends, Socket> fresh = new ConcurrentHashMap<>();
 
+    /** Whether Pekko has ever passed a socket to this option. */
+    private volatile boolean hooked;
+
     private record Ends(SocketAddress remote, SocketAddress local) {}
 
     /** @param patience time that a peer has after the end of the stream */
@@ -39,6 +43,7 @@ final class LastBytes extends Inet.AbstractSocketOption {
     @Override
     public void afterConnect(Socket socket) {
         if (socket.getRemoteSocketAddress() != null) {
+            hooked = true;
             fresh.put(new Ends(socket.getRemoteSocketAddress(), socket.getLocalSocketAddress()), socket);
         }
     }
@@ -46,6 +51,9 @@ final class LastBytes extends Inet.AbstractSocketOption {
     /** The socket of a new connection. Call this once for each. */
     @Nullable
     Socket socketOf(SocketAddress remote, SocketAddress local) {
+        if (!hooked) {
+            PekkoHooks.missing("socket options do not get accepted sockets, so peers that stop reading are not reset");
+        }
         return fresh.remove(new Ends(remote, local));
     }
 

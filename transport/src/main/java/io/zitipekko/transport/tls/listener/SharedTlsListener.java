@@ -1,5 +1,6 @@
 package io.zitipekko.transport.tls.listener;
 
+import io.zitipekko.transport.eventloop.PekkoHooks;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import io.zitipekko.transport.eventloop.KeepAlive;
 import io.zitipekko.transport.identity.Identity;
@@ -114,6 +115,7 @@ public final class SharedTlsListener {
             List<TlsServerProtocol> protocols,
             ListenerLimits limits,
             RefusalSink refusals) {
+        PekkoHooks.check(system.classicSystem());
         SharedTlsListener listener = new SharedTlsListener(system, protocols, limits, refusals);
         List<SocketOption> options =
                 List.of(TcpSO.tcpNoDelay(true), KeepAlive.OPTION, TcpSO.reuseAddress(true), listener.lastBytes);
