@@ -14,7 +14,6 @@
   <logger name="org.apache.pekko.stream.Materializer" level="ERROR"/>
   <!-- A port that is taken is told by us, in one line; Pekko would add a stack trace. -->
   <logger name="org.apache.pekko.io.TcpListener" level="OFF"/>
-  <logger name="org.apache.pekko.io.UdpListener" level="OFF"/>
   <!-- At INFO, Ratis would log every setting and every role change. -->
   <root level="WARN"><appender-ref ref="STDERR"/></root>
 </configuration>

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.auth.Credentials;
-import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.login.LoginOptions;
+import io.zitipekko.sdk.session.ControllerClient;
+import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.tls.SslContexts;
 import java.time.Duration;

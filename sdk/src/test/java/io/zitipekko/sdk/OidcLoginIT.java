@@ -1,20 +1,20 @@
 package io.zitipekko.sdk;
 
-import io.zitipekko.sdk.session.SessionListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.sdk.auth.ApiSession;
-import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.auth.Credentials;
-import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.sdk.dial.OutgoingConnection;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.login.LoginKind;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.OneTimeCodeRequest;
+import io.zitipekko.sdk.session.ControllerClient;
+import io.zitipekko.sdk.session.SessionListener;
+import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.proto.PostureResponses;
 import io.zitipekko.transport.identity.Identity;

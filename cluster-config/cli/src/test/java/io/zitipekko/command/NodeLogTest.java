@@ -1,7 +1,5 @@
 package io.zitipekko.command;
 
-import org.apache.pekko.stream.javadsl.Tcp;
-import java.net.ServerSocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,14 +8,12 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.Tcp;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
@@ -39,7 +35,8 @@ final class NodeLogTest {
         ActorSystem system = ActorSystem.create("taken-port");
 
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Tcp.get(system).bind(taken.getInetAddress().getHostAddress(), taken.getLocalPort())
+            Tcp.get(system)
+                    .bind(taken.getInetAddress().getHostAddress(), taken.getLocalPort())
                     .to(Sink.ignore())
                     .run(system);
             await().until(() -> !lines.list.isEmpty());

@@ -2,10 +2,10 @@ package io.zitipekko.transport.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.transport.channel.message.Capabilities;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.zitipekko.fuzz.Bounds;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import io.zitipekko.transport.edge.EdgeErrorCode;

@@ -59,14 +59,19 @@ class WebSocketFuzzTest {
     @FuzzTest
     void maskedDataComesBack(byte[] bytes) {
         ByteString data = ByteString.fromArray(bytes);
-        byte[] head = ClientFrames.frame(ClientFrames.BINARY, data).dropRight(bytes.length).toArray();
+        byte[] head = ClientFrames.frame(ClientFrames.BINARY, data)
+                .dropRight(bytes.length)
+                .toArray();
         head[1] |= (byte) 0x80;
         byte[] mask = {1, 2, 3, (byte) bytes.length};
         byte[] masked = new byte[bytes.length];
         for (int i = 0; i < bytes.length; i++) {
             masked[i] = (byte) (bytes[i] ^ mask[i % mask.length]);
         }
-        byte[] frame = ByteString.fromArray(head).concat(ByteString.fromArray(mask)).concat(ByteString.fromArray(masked)).toArray();
+        byte[] frame = ByteString.fromArray(head)
+                .concat(ByteString.fromArray(mask))
+                .concat(ByteString.fromArray(masked))
+                .toArray();
 
         assertThat(decode(frame, 7)).isEqualTo(new Decoded(data, List.of(), false));
     }
@@ -83,11 +88,13 @@ class WebSocketFuzzTest {
 
     private static Decoded decode(byte[] bytes, int step) {
         List<String> controls = new ArrayList<>();
-        ClientFrames frames = new ClientFrames((type, content) -> controls.add(type + ":" + HexFormat.of().formatHex(content)));
+        ClientFrames frames = new ClientFrames(
+                (type, content) -> controls.add(type + ":" + HexFormat.of().formatHex(content)));
         ByteStringBuilder data = ByteString.createBuilder();
         try {
             for (int at = 0; at < bytes.length; at += step) {
-                data.putBytes(frames.read(ByteString.fromArray(bytes, at, Math.min(step, bytes.length - at))).toArray());
+                data.putBytes(frames.read(ByteString.fromArray(bytes, at, Math.min(step, bytes.length - at)))
+                        .toArray());
             }
             return new Decoded(data.result(), controls, false);
         } catch (WebSocketException refused) {

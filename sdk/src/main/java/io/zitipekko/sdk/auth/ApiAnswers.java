@@ -1,14 +1,14 @@
 package io.zitipekko.sdk.auth;
 
-import java.util.List;
-import io.zitipekko.sdk.ZitiException;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.sdk.Internal;
+import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.http.HttpAnswer;
 import java.net.URI;
+import java.util.List;
 
 /** Reads the answers of a controller's client API and of its OpenID provider (protocol/05 sections 2 and 6.7). */
 @Internal

@@ -21,9 +21,6 @@ public record ApiSession(
         Objects.requireNonNull(token, "token");
     }
 
-
-
-
     /** Whether the token is an access token. Controllers and routers verify such a token themselves. */
     public boolean hasAccessToken() {
         return new SessionToken(token).isAccessToken();

@@ -1,10 +1,10 @@
 package io.zitipekko.sdk.device;
 
-import io.zitipekko.sdk.posture.PostureQuery;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.device.MachineState.ProcessState;
+import io.zitipekko.sdk.posture.PostureQuery;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeContentType;

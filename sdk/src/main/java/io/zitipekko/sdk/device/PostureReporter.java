@@ -1,16 +1,16 @@
 package io.zitipekko.sdk.device;
 
-import io.zitipekko.sdk.posture.PostureQuery;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ApiSession;
-import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.login.TimedCodes;
+import io.zitipekko.sdk.posture.PostureQuery;
+import io.zitipekko.sdk.session.ControllerClient;
+import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import java.time.Clock;

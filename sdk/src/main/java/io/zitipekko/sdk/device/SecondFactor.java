@@ -1,13 +1,13 @@
 package io.zitipekko.sdk.device;
 
-import io.zitipekko.sdk.posture.PostureQuery;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.sdk.login.TimedCodes;
+import io.zitipekko.sdk.posture.PostureQuery;
 import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.session.SessionRefresher;
-import io.zitipekko.sdk.login.TimedCodes;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package io.zitipekko.sdk.host;
 
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.session.ServiceSession;
 import io.zitipekko.sdk.edge.ConnId;
 import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.edge.MessageSink;
 import io.zitipekko.sdk.edge.Refusals;
+import io.zitipekko.sdk.session.ServiceSession;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeContentType;

@@ -1,12 +1,12 @@
 package io.zitipekko.sdk.login;
 
-import io.zitipekko.sdk.auth.SessionToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.sdk.auth.SessionToken;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.zitipekko.sdk.login;
 
+import io.zitipekko.sdk.Internal;
+import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.transport.identity.Identity;
-import io.zitipekko.sdk.auth.ApiSession;
-import io.zitipekko.sdk.Internal;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,6 +46,12 @@ public record LoggedIn(
 
     /** The session with this token. Its identity stays. */
     public ApiSession renew(ApiSession session) {
-        return new ApiSession(sessionId, token.value(), session.identityId(), session.identityName(), lifetime, session.routerIdentity());
+        return new ApiSession(
+                sessionId,
+                token.value(),
+                session.identityId(),
+                session.identityName(),
+                lifetime,
+                session.routerIdentity());
     }
 }

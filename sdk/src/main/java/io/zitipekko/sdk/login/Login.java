@@ -1,6 +1,5 @@
 package io.zitipekko.sdk.login;
 
-import io.zitipekko.sdk.auth.SessionToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.sdk.Internal;
@@ -8,6 +7,7 @@ import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.transport.address.ControllerUrl;
 import java.net.URI;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.zitipekko.sdk.login;
 
-import io.zitipekko.sdk.auth.SessionToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,6 +7,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.HttpAnswer;
 import java.net.URI;
 import java.net.URLDecoder;

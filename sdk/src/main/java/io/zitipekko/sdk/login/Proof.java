@@ -1,8 +1,8 @@
 package io.zitipekko.sdk.login;
 
-import io.zitipekko.sdk.auth.SessionToken;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.sdk.auth.SessionToken;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

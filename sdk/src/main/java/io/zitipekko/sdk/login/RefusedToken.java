@@ -1,8 +1,8 @@
 package io.zitipekko.sdk.login;
 
-import io.zitipekko.sdk.auth.SessionToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.transport.refusal.PlainText;
 import java.text.ParseException;
 import java.time.Instant;

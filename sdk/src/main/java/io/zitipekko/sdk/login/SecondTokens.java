@@ -1,7 +1,7 @@
 package io.zitipekko.sdk.login;
 
-import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.Internal;
+import io.zitipekko.sdk.auth.SessionToken;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,19 +1,17 @@
 package io.zitipekko.sdk.session;
 
-import io.zitipekko.sdk.auth.SessionToken;
-import io.zitipekko.sdk.auth.ApiAnswers;
-import io.zitipekko.sdk.auth.ApiException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiException;
+import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.login.ControllerSite;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
 import io.zitipekko.transport.address.ControllerUrl;
-import io.zitipekko.transport.text.Explanation;
-import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -305,6 +303,4 @@ public final class ControllerClient {
             return controller;
         });
     }
-
-
 }

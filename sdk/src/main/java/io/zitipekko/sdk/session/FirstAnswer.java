@@ -1,12 +1,12 @@
 package io.zitipekko.sdk.session;
 
+import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiException;
-import io.zitipekko.transport.text.Explanation;
-import java.io.IOException;
-import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.zitipekko.sdk.session;
 
-import io.zitipekko.sdk.auth.ApiException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.session.RenewedCertificates.Renewed;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.Identity;

@@ -1,8 +1,8 @@
 package io.zitipekko.sdk.session;
 
+import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiSession;
-import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
 import io.zitipekko.transport.retry.Backoff;

@@ -1,15 +1,15 @@
 package io.zitipekko.sdk.session;
 
-import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.auth.ApiException;
-import io.zitipekko.sdk.auth.ApiAnswers;
-import io.zitipekko.sdk.auth.ApiSession;
-import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiException;
+import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.sdk.auth.EdgeRouterDetail;
+import io.zitipekko.sdk.auth.ServiceDetail;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.zitipekko.sdk.session;
 
-import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.auth.ApiException;
-import io.zitipekko.sdk.auth.ApiAnswers;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiException;
+import io.zitipekko.sdk.auth.ServiceDetail;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.zitipekko.sdk.session;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.sdk.Internal;
 import java.util.List;
 import java.util.Objects;
 

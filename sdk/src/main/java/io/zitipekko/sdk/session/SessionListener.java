@@ -1,7 +1,7 @@
 package io.zitipekko.sdk.session;
 
-import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.Internal;
+import io.zitipekko.sdk.auth.ApiSession;
 
 /** Receives changes of the API session before a caller of {@link SessionRefresher#session} gets it. */
 @Internal

@@ -1,12 +1,12 @@
 package io.zitipekko.sdk.session;
 
-import io.zitipekko.sdk.auth.ApiException;
-import io.zitipekko.sdk.auth.ApiAnswers;
-import io.zitipekko.sdk.auth.Credentials;
-import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiException;
+import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
 import io.zitipekko.sdk.login.LoginException;
@@ -53,7 +53,6 @@ public final class SessionRefresher {
     private static final Duration LEAST_PAUSE = Duration.ofMinutes(1);
     /** Longest time for which {@link #close} waits for controllers. */
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(2);
-
 
     private record Held(LoggedIn login, ApiSession session) {}
 
@@ -214,8 +213,8 @@ public final class SessionRefresher {
         return before.login().renewal().isEmpty()
                 ? logIn()
                 : nextTokens(before)
-                        .exceptionallyCompose(
-                                failure -> ApiAnswers.isRefusal(failure) ? logIn() : CompletableFuture.failedStage(failure));
+                        .exceptionallyCompose(failure ->
+                                ApiAnswers.isRefusal(failure) ? logIn() : CompletableFuture.failedStage(failure));
     }
 
     /**
@@ -294,7 +293,6 @@ public final class SessionRefresher {
     private static boolean isUnauthorized(Throwable failure) {
         return ZitiException.unwrapped(failure) instanceof ApiException api && api.isUnauthorized();
     }
-
 
     private void logRetry(Throwable failure) {
         retrying.log(LOG::warn, "the API session cannot be refreshed, retrying: " + Explanation.of(failure));
@@ -382,8 +380,7 @@ public final class SessionRefresher {
     private CompletionStage<Held> nextTokens(Held held) {
         LoggedIn.Renewal renewal = held.login().renewal().orElseThrow();
         return client.atOne(site -> Login.renewed(site, renewal))
-                .thenCompose(login ->
-                        withFreshCertificate(new Held(login, login.renew(held.session()))));
+                .thenCompose(login -> withFreshCertificate(new Held(login, login.renew(held.session()))));
     }
 
     /** Keeps the old certificate for routers if there is no new one yet. Its tokens must not be lost with the failure. */
@@ -393,7 +390,15 @@ public final class SessionRefresher {
                 ? CompletableFuture.completedStage(held)
                 : certificates
                         .issue(session.token())
-                        .thenApply(own -> new Held(held.login(), new ApiSession(session.id(), session.token(), session.identityId(), session.identityName(), session.lifetime(), own)))
+                        .thenApply(own -> new Held(
+                                held.login(),
+                                new ApiSession(
+                                        session.id(),
+                                        session.token(),
+                                        session.identityId(),
+                                        session.identityName(),
+                                        session.lifetime(),
+                                        own)))
                         .exceptionallyCompose(failure -> certificates.hasExpired(session.routerIdentity())
                                 ? CompletableFuture.failedStage(failure)
                                 : CompletableFuture.completedStage(held));

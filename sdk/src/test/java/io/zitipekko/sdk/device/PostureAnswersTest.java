@@ -2,8 +2,8 @@ package io.zitipekko.sdk.device;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.sdk.posture.PostureQuery;
 import io.zitipekko.sdk.device.MachineState.ProcessState;
+import io.zitipekko.sdk.posture.PostureQuery;
 import io.zitipekko.transport.edge.proto.PostureResponse;
 import io.zitipekko.transport.edge.proto.PostureResponses;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.posture.PostureQuery;
 import io.zitipekko.sdk.device.PostureReporter;
+import io.zitipekko.sdk.posture.PostureQuery;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;

@@ -1,15 +1,15 @@
 package io.zitipekko.sdk.session;
 
-import io.zitipekko.sdk.http.HttpAnswer;
-import io.zitipekko.sdk.auth.ApiAnswers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.sdk.auth.ServiceDetail;
-import io.zitipekko.sdk.auth.ApiException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.sdk.auth.ApiAnswers;
+import io.zitipekko.sdk.auth.ApiException;
+import io.zitipekko.sdk.auth.ServiceDetail;
+import io.zitipekko.sdk.http.HttpAnswer;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +102,10 @@ class ServiceNamesTest {
     }
 
     private static ApiException refusal(int status) {
-        return ApiAnswers.refusal("GET", URI.create("https://controller/services"), new HttpAnswer(status, "{\"code\":\"CODE\",\"message\":\"refused\"}"));
+        return ApiAnswers.refusal(
+                "GET",
+                URI.create("https://controller/services"),
+                new HttpAnswer(status, "{\"code\":\"CODE\",\"message\":\"refused\"}"));
     }
 
     private static JsonNode services(String... found) {

@@ -1,7 +1,7 @@
 package io.zitipekko.transport.dial;
 
-import io.zitipekko.transport.eventloop.PekkoHooks;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
+import io.zitipekko.transport.eventloop.PekkoHooks;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.OneForOneStrategy;
 import org.apache.pekko.actor.Props;
@@ -36,7 +36,8 @@ final class ConnectRaces extends AbstractActor {
     public Receive createReceive() {
         return receiveBuilder()
                 .match(Tcp.Connect.class, wanted -> getContext().actorOf(ConnectRace.props(names, wanted, getSender())))
-                .matchAny(unknown -> PekkoHooks.missing("the TCP stage sends the dialer an unknown message, so outgoing connections may hang"))
+                .matchAny(unknown -> PekkoHooks.missing(
+                        "the TCP stage sends the dialer an unknown message, so outgoing connections may hang"))
                 .build();
     }
 }

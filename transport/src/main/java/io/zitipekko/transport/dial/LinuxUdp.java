@@ -151,7 +151,7 @@ final class LinuxUdp {
     /** Does not block. Drops the datagram if the socket has no room, or is closed. */
     synchronized void send(Datagram datagram) throws IOException {
         datagram.checkSize();
-int size = datagram.data().size();
+        int size = datagram.data().size();
         if (closed) {
             return;
         }

@@ -1,7 +1,7 @@
 package io.zitipekko.transport.dial;
 
-import io.zitipekko.transport.eventloop.PekkoHooks;
 import io.zitipekko.transport.eventloop.KeepAlive;
+import io.zitipekko.transport.eventloop.PekkoHooks;
 import io.zitipekko.transport.eventloop.ReadAhead;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

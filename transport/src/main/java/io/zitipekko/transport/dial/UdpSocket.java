@@ -1,27 +1,22 @@
 package io.zitipekko.transport.dial;
 
-import org.apache.pekko.stream.stage.AsyncCallback;
-import java.net.BindException;
-import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.tls.TlsPeer;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.nio.channels.DatagramChannel;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.Terminated;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
@@ -34,6 +29,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.stage.AbstractGraphStageWithMaterializedValue;
 import org.apache.pekko.stream.stage.AbstractInHandler;
 import org.apache.pekko.stream.stage.AbstractOutHandler;
+import org.apache.pekko.stream.stage.AsyncCallback;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +63,6 @@ public final class UdpSocket
     private static final int MOST_WAITING = 256 << 10;
     /** Memory that a datagram needs beside its data. */
     private static final int OVERHEAD = 256;
-
-
 
     /**
      * An open socket.
@@ -131,7 +125,8 @@ public final class UdpSocket
     }
 
     static IllegalStateException cannotOpen(InetSocketAddress address, Exception reason) {
-        return new IllegalStateException("UDP address " + AddressText.of(address) + " cannot be opened: " + Explanation.of(reason));
+        return new IllegalStateException(
+                "UDP address " + AddressText.of(address) + " cannot be opened: " + Explanation.of(reason));
     }
 
     static void warnOfDrop(InetSocketAddress socket, Datagram datagram, Exception reason) {
@@ -226,7 +221,8 @@ public final class UdpSocket
                 Datagram datagram = server == null ? next : new Datagram(server.address(), next.data());
                 try {
                     datagram.checkSize();
-                    if (current.channel.send(datagram.data().asByteBuffer(), datagram.peer()) < datagram.data().size()) {
+                    if (current.channel.send(datagram.data().asByteBuffer(), datagram.peer())
+                            < datagram.data().size()) {
                         selector.awaitRoom(current.channel);
                         return;
                     }

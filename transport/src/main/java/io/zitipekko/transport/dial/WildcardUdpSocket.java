@@ -1,10 +1,7 @@
 package io.zitipekko.transport.dial;
 
-import io.zitipekko.transport.retry.LogOnce;
-import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.dial.UdpSocket.Bound;
-import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.tls.TlsPeer;
+import io.zitipekko.transport.retry.LogOnce;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;

@@ -17,7 +17,6 @@ public final class EventLoopConfigurator extends ExecutorServiceConfigurator {
     /** Id of the dispatcher for data streams: {@code ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER)}. */
     public static final String DISPATCHER = "ziti.event-loop";
 
-
     private static final String SELECTORS = "pekko.io.tcp.nr-of-selectors";
 
     private final EventLoopSettings settings;

@@ -23,7 +23,9 @@ public final class PekkoHooks {
     /** @param effect what was not found, and what follows from it */
     public static void missing(String effect) {
         if (WARNINGS.isDue(effect)) {
-            LOG.warn("Pekko hook is missing: {}. Use the Pekko version and settings that this release ships with", effect);
+            LOG.warn(
+                    "Pekko hook is missing: {}. Use the Pekko version and settings that this release ships with",
+                    effect);
         }
     }
 
@@ -54,8 +56,12 @@ public final class PekkoHooks {
         Scheduler scheduler = system.scheduler();
         try {
             scheduler.scheduleOnce(years, () -> {}, system.dispatcher()).cancel();
-            scheduler.scheduleWithFixedDelay(years, years, () -> {}, system.dispatcher()).cancel();
-            scheduler.scheduleAtFixedRate(years, years, () -> {}, system.dispatcher()).cancel();
+            scheduler
+                    .scheduleWithFixedDelay(years, years, () -> {}, system.dispatcher())
+                    .cancel();
+            scheduler
+                    .scheduleAtFixedRate(years, years, () -> {}, system.dispatcher())
+                    .cancel();
             return true;
         } catch (IllegalArgumentException tooLong) {
             return false;

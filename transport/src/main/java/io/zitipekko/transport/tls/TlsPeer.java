@@ -3,8 +3,6 @@ package io.zitipekko.transport.tls;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import java.net.InetSocketAddress;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The other side of a connection after the TLS handshake.
@@ -26,6 +24,4 @@ public record TlsPeer(
     public String localAddress() {
         return AddressText.of(local);
     }
-
-
 }

@@ -3,9 +3,9 @@ package io.zitipekko.transport.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.transport.channel.message.Capabilities;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.proto.metrics.IntervalCounter;
 import io.zitipekko.transport.edge.EdgeErrorCode;

@@ -1,10 +1,9 @@
 package io.zitipekko.transport.dial;
 
-import io.zitipekko.transport.address.FreePorts;
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.dial.UdpSocket.Bound;
 import java.io.IOException;
 import java.net.BindException;
@@ -16,13 +15,12 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.japi.Pair;
-import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.OverflowStrategy;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -112,7 +110,6 @@ final class UdpSocketTest {
                 .withMessageContaining("192.0.2.1")
                 .withMessageContaining("this machine has no such address");
     }
-
 
     @Test
     void aServerThatHasStoppedEndsItsSendersFlow() throws Exception {

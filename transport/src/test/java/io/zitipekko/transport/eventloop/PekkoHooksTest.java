@@ -76,15 +76,15 @@ final class PekkoHooksTest {
 
     @Test
     void reportsHooksThatFindNothing() {
-        start("""
+        start(
+                """
                 pekko.scheduler.implementation = org.apache.pekko.actor.LightArrayRevolverScheduler
                 pekko.io.tcp.selector-dispatcher = pekko.io.pinned-dispatcher
                 """);
 
         assertThat(missingHooks())
-                .satisfiesExactly(
-                        first -> assertThat(first).contains("long delays"),
-                        second -> assertThat(second).contains("selector threads"));
+                .satisfiesExactly(first -> assertThat(first).contains("long delays"), second -> assertThat(second)
+                        .contains("selector threads"));
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.zitipekko.transport.tls;
 
-import io.zitipekko.transport.address.AddressText;
 import static io.zitipekko.transport.tls.TlsTestSystem.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;

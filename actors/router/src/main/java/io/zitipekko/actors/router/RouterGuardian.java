@@ -1,6 +1,5 @@
 package io.zitipekko.actors.router;
 
-import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.fleet.FleetTls;
 import io.zitipekko.actors.model.id.EntityId;
@@ -42,6 +41,7 @@ import io.zitipekko.actors.router.metrics.MetricsReports;
 import io.zitipekko.actors.router.metrics.RouterMetrics;
 import io.zitipekko.actors.router.tunnel.TunnelParts;
 import io.zitipekko.actors.router.tunnel.Tunneler;
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelKind;
 import io.zitipekko.transport.channel.ChannelListener;
@@ -51,7 +51,6 @@ import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.ListenerLimits;
 import io.zitipekko.transport.tls.listener.SharedTlsListener;

@@ -1,14 +1,13 @@
 package io.zitipekko.command.application;
 
-import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.router.tunnel.config.AppData;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.tls.TlsPeer;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -48,8 +47,7 @@ final class ProxiedService {
                         return;
                     }
                     retrying.log(
-                            LOG::warn,
-                            "service '" + name + "' is unavailable, retrying: " + Explanation.of(failure));
+                            LOG::warn, "service '" + name + "' is unavailable, retrying: " + Explanation.of(failure));
                     app.system()
                             .scheduler()
                             .scheduleOnce(

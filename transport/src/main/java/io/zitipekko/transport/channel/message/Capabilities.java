@@ -59,7 +59,6 @@ public final class Capabilities {
 
     /** The capabilities announced by a control hello or its Result: header 1002, or the older header 12, or none. */
     public static BigInteger announcedBy(Headers hello) {
-        return hello.mask(
-                hello.has(HEADER) ? HEADER : LEGACY_HEADER);
+        return hello.mask(hello.has(HEADER) ? HEADER : LEGACY_HEADER);
     }
 }

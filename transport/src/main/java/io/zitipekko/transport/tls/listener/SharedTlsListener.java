@@ -1,8 +1,8 @@
 package io.zitipekko.transport.tls.listener;
 
-import io.zitipekko.transport.eventloop.PekkoHooks;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import io.zitipekko.transport.eventloop.KeepAlive;
+import io.zitipekko.transport.eventloop.PekkoHooks;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.refusal.RefusalLog;

@@ -3,10 +3,10 @@ package io.zitipekko.transport.channel.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.channel.message.Capabilities;
 import java.util.HexFormat;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;

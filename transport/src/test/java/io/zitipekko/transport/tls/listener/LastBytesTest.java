@@ -40,9 +40,9 @@ class LastBytesTest {
                 .bind("127.0.0.1", 0, 10, List.of(lastBytes), true, Optional.empty())
                 .to(Sink.foreach(connection -> {
                     Socket socket = lastBytes.socketOf(connection.remoteAddress(), connection.localAddress());
-if (socket == null) {
-over.completeExceptionally(new AssertionError("Pekko gave the option no socket"));
-}
+                    if (socket == null) {
+                        over.completeExceptionally(new AssertionError("Pekko gave the option no socket"));
+                    }
                     Flow.fromSinkAndSourceMat(
                                     Sink.<ByteString>cancelled(),
                                     Source.repeat(PIECE).takeWithin(sends).watchTermination(Keep.right()),

@@ -1,6 +1,5 @@
 package io.zitipekko.actors.controller.fabric;
 
-import io.zitipekko.transport.channel.message.Capabilities;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,9 +15,9 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.channel.hello.Hello;
 import io.zitipekko.transport.channel.hello.HelloAnswer;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.control.ControlContentType;
-import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.edge.DataState;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
@@ -59,8 +58,7 @@ class ControlAcceptanceTest {
                         .split("\\|"))
                 .hasSize(5);
         assertThat(answer.resultHeaders().mask(Capabilities.HEADER)).isEqualTo(BigInteger.valueOf(0x7e));
-        assertThat(answer.resultHeaders().mask(Capabilities.LEGACY_HEADER))
-                .isEqualTo(BigInteger.valueOf(0x7e));
+        assertThat(answer.resultHeaders().mask(Capabilities.LEGACY_HEADER)).isEqualTo(BigInteger.valueOf(0x7e));
         assertThat(answer.proven()).contains("r1");
     }
 

@@ -53,7 +53,6 @@ public final class StreamedDataModel implements RouterDataModel {
         GAP
     }
 
-
     private final @Nullable RouterId self;
     private final List<Consumer<Change>> listeners = new CopyOnWriteArrayList<>();
     /** The decoded keys by key id. Each dial verifies tokens, and decoding a key takes longer than the verification itself. */
@@ -389,7 +388,8 @@ public final class StreamedDataModel implements RouterDataModel {
 
     @Override
     public boolean isApiSessionRevoked(String apiSessionId) {
-        return state.revocations().containsKey(DataModelState.revocationKey(DataModelState.REVOKED_API_SESSION, apiSessionId));
+        return state.revocations()
+                .containsKey(DataModelState.revocationKey(DataModelState.REVOKED_API_SESSION, apiSessionId));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.zitipekko.actors.router.dial;
 
-import io.zitipekko.actors.router.forwarder.RouteException;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.forwarder.Forward;
 import io.zitipekko.actors.router.forwarder.Forwarder;
+import io.zitipekko.actors.router.forwarder.RouteException;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.RouteErrorCode;

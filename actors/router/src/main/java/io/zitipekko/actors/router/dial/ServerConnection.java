@@ -1,13 +1,12 @@
 package io.zitipekko.actors.router.dial;
 
+import io.zitipekko.actors.router.circuit.TcpEnd;
 import io.zitipekko.actors.router.forwarder.RouteException;
 import io.zitipekko.transport.address.AddressText;
-import io.zitipekko.actors.router.circuit.TcpEnd;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.dial.TcpConnection;
-import io.zitipekko.transport.tls.TlsPeer;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

@@ -1,11 +1,9 @@
 package io.zitipekko.actors.router.edge;
 
-import java.util.function.BiConsumer;
-import io.zitipekko.actors.router.edge.host.HostChannel;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
-import io.zitipekko.actors.router.RefusalReporter;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
+import io.zitipekko.actors.router.edge.host.HostChannel;
 import io.zitipekko.actors.router.edge.host.HostedServices;
 import io.zitipekko.actors.router.edge.host.HostedTerminator;
 import io.zitipekko.actors.router.edge.session.EdgeSession;
@@ -22,6 +20,7 @@ import io.zitipekko.transport.edge.RetryHint;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ final class BindHandler {
 
     /** @param audit receives each request with its answer, to report refusals */
     BindHandler(HostChannel connection, EdgeServices services, BiConsumer<Message, Message> audit) {
-this.audit = audit;
+        this.audit = audit;
         this.connection = connection;
         this.services = services;
     }

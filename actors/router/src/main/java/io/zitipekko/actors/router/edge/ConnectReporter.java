@@ -1,15 +1,14 @@
 package io.zitipekko.actors.router.edge;
 
-import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.ControllerPreference;
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.edge.ConnectEvents;
-import io.zitipekko.transport.tls.TlsPeer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -136,8 +135,10 @@ final class ConnectReporter extends AbstractBehavior<ConnectReporter.Command> {
                 if (connection.connectedAt().isAfter(since)) {
                     event.addConnectTimes(ConnectEvents.ConnectDetails.newBuilder()
                             .setConnectTime(connection.connectedAt().toEpochMilli())
-                            .setSrcAddr(AddressText.of(connection.channel().peer().remote()))
-                            .setDstAddr(AddressText.of(connection.channel().peer().local())));
+                            .setSrcAddr(
+                                    AddressText.of(connection.channel().peer().remote()))
+                            .setDstAddr(
+                                    AddressText.of(connection.channel().peer().local())));
                 }
             });
         }

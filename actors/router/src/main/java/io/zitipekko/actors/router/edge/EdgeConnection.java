@@ -74,8 +74,16 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
         this.relays = new SdkRelays(services.parts().ends().forwarder()::later);
         this.connectedAt = services.parts().clock().instant();
         this.dials = new DialHandler(this, services);
-        this.binds = new BindHandler(this, services, (request, answer) -> tellRefusal(RefusalReporter.RequestKind.BIND, request, answer));
-        this.tokens = new TokenRenewal(channel, services.parts().model(), services.parts().clock(), services.certificates(), (token, access) -> services.registry().of(access.apiSessionId()).forEach(each -> each.renew(token, access)), this::close);
+        this.binds = new BindHandler(
+                this, services, (request, answer) -> tellRefusal(RefusalReporter.RequestKind.BIND, request, answer));
+        this.tokens = new TokenRenewal(
+                channel,
+                services.parts().model(),
+                services.parts().clock(),
+                services.certificates(),
+                (token, access) ->
+                        services.registry().of(access.apiSessionId()).forEach(each -> each.renew(token, access)),
+                this::close);
     }
 
     /** Sets the session. The channel's messages are handled only after this call. */

@@ -176,18 +176,18 @@ public final class Transit {
         synchronized (this) {
             backlog = backlogs.computeIfAbsent(next, full -> new Backlog());
             first = period == Period.CLEAR;
-if (first) {
-period = Period.BACKLOGGED;
-}
+            if (first) {
+                period = Period.BACKLOGGED;
+            }
             boolean began = backlog.held.isEmpty();
             // The present period is not a whole one for a backlog that begins within it.
             backlog.moved |= began && !first;
             // A source that is not read asks again after each loss. With several turns its payloads move on all the
             // time, so that no more are lost.
             ask = reading == Reading.SHARED ? backlog.flush == Flush.IDLE : began;
-if (backlog.flush == Flush.IDLE) {
-backlog.flush = Flush.AWAITING_ROOM;
-}
+            if (backlog.flush == Flush.IDLE) {
+                backlog.flush = Flush.AWAITING_ROOM;
+            }
             add(backlog, source, message);
         }
         if (first) {
@@ -204,7 +204,7 @@ backlog.flush = Flush.AWAITING_ROOM;
      */
     private void add(Backlog backlog, XgressAddress source, Message message) {
         if (reading == Reading.SOLE) {
-reading = Reading.PAUSED;
+            reading = Reading.PAUSED;
             // Pause within the lock, so that no other thread can resume first.
             pauseReading.run();
         }
@@ -231,10 +231,10 @@ reading = Reading.PAUSED;
     private void flush(Backlog backlog) {
         synchronized (this) {
             boolean running = backlog.flush == Flush.RUNNING || backlog.flush == Flush.RUN_AGAIN;
-backlog.flush = Flush.RUN_AGAIN;
-if (running) {
-return;
-}
+            backlog.flush = Flush.RUN_AGAIN;
+            if (running) {
+                return;
+            }
         }
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             Held blocked;
@@ -256,7 +256,7 @@ return;
             forwarder.whenWritable(blocked.source, blocked.message, () -> flush(backlog));
             synchronized (this) {
                 if (backlog.flush == Flush.RUNNING) {
-backlog.flush = Flush.AWAITING_ROOM;
+                    backlog.flush = Flush.AWAITING_ROOM;
                     return;
                 }
             }
@@ -296,10 +296,10 @@ backlog.flush = Flush.AWAITING_ROOM;
             if (period == Period.BYPASSED || backlogs.size() > 1) {
                 sharedPeriods = REMEMBERED;
             } else if (sharedPeriods > 0 && --sharedPeriods == 0 && reading == Reading.SHARED) {
-reading = Reading.SOLE;
+                reading = Reading.SOLE;
             }
             again = !backlogs.isEmpty();
-period = again ? Period.BACKLOGGED : Period.CLEAR;
+            period = again ? Period.BACKLOGGED : Period.CLEAR;
             resume = mayResume();
         }
         if (again) {
@@ -319,10 +319,10 @@ period = again ? Period.BACKLOGGED : Period.CLEAR;
     /** Returns whether the caller has to resume reading, after it has left the lock. */
     private boolean mayResume() {
         if (reading != Reading.PAUSED || heldBytes > 0) {
-return false;
-}
-reading = Reading.SOLE;
-return true;
+            return false;
+        }
+        reading = Reading.SOLE;
+        return true;
     }
 
     /** The payloads that wait for a destination. */

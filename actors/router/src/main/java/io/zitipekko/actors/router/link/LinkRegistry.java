@@ -1,11 +1,11 @@
 package io.zitipekko.actors.router.link;
 
-import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.actors.router.control.ControlMessages;
+import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.router.forwarder.Forwarder;
 import io.zitipekko.actors.router.forwarder.LinkIntake;

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.router.link;
 
-import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

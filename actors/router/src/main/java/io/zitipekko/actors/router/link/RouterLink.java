@@ -1,16 +1,15 @@
 package io.zitipekko.actors.router.link;
 
-import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.forwarder.LinkPort;
 import io.zitipekko.actors.router.link.report.LatencyRecorder;
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.control.proto.LinkConn;
 import io.zitipekko.transport.control.proto.LinkConnState;
-import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.xgress.XgressAddress;
 import io.zitipekko.transport.xgress.XgressContentType;
 import java.net.InetAddress;

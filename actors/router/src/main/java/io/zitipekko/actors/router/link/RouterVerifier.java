@@ -1,10 +1,10 @@
 package io.zitipekko.actors.router.link;
 
-import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.ControllerPreference;
 import io.zitipekko.actors.router.control.ControlMessages;
+import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
@@ -23,7 +23,6 @@ import java.util.function.Function;
  */
 public final class RouterVerifier {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
 
     private final Function<RouterId, Optional<KnownRouter>> pushed;
     private final ControllerClient controllers;

@@ -14,11 +14,10 @@ import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.hello.HandshakeException;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
+import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.control.ControlContentType;
-import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.Settings;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.pki.AlternativeNames;
@@ -175,9 +174,7 @@ final class SpareAddressTest {
                 Headers.builder()
                         .string(ChannelHeaders.ID, CONTROLLER.value())
                         .string(ChannelHeaders.HELLO_VERSION, "{}")
-                        .mask(
-                                Capabilities.HEADER,
-                                BigInteger.ZERO.setBit(Capabilities.CONTROLLER_JWT_LEGACY_SESSIONS))
+                        .mask(Capabilities.HEADER, BigInteger.ZERO.setBit(Capabilities.CONTROLLER_JWT_LEGACY_SESSIONS))
                         .build(),
                 "");
         return (Channel) Proxy.newProxyInstance(

@@ -15,7 +15,6 @@ import io.zitipekko.actors.router.Registration;
 import io.zitipekko.actors.router.datamodel.RouterDataModel.Access;
 import io.zitipekko.actors.router.datamodel.RouterDataModel.Change;
 import io.zitipekko.actors.router.datamodel.StreamedDataModel.Applied;
-import io.zitipekko.actors.router.datamodel.Position;
 import io.zitipekko.transport.control.proto.edge.DataState;
 import io.zitipekko.transport.control.proto.edge.DataState.Action;
 import io.zitipekko.transport.control.proto.edge.DataState.ChangeSet;

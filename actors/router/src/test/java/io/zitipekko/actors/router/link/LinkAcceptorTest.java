@@ -1,6 +1,5 @@
 package io.zitipekko.actors.router.link;
 
-import io.zitipekko.actors.router.datamodel.KnownRouter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -11,6 +10,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerPreference;
 import io.zitipekko.actors.router.RefusalReporter;
 import io.zitipekko.actors.router.SilentControllers;
+import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.hello.Hello;

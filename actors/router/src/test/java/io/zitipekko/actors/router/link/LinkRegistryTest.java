@@ -1,6 +1,5 @@
 package io.zitipekko.actors.router.link;
 
-import io.zitipekko.actors.router.datamodel.KnownRouter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -9,6 +8,7 @@ import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.ControllerPreference;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.actors.router.SilentControllers;
+import io.zitipekko.actors.router.datamodel.KnownRouter;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.router.forwarder.Faults;
 import io.zitipekko.actors.router.forwarder.Forwarder;

@@ -1,10 +1,9 @@
 package io.zitipekko.actors.controller.event.access;
 
-import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.refusal.RefusalLog;
 import io.zitipekko.transport.refusal.RefusalSink;
-import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.listener.SharedTlsListener;
 import java.time.InstantSource;
 import org.slf4j.LoggerFactory;

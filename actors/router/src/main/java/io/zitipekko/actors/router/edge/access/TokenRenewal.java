@@ -1,14 +1,11 @@
 package io.zitipekko.actors.router.edge.access;
 
-import java.util.function.Consumer;
-import java.util.function.BiConsumer;
-import java.time.Clock;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
-import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.actors.router.edge.session.AccessToken;
 import io.zitipekko.actors.router.edge.session.AccessTokens;
 import io.zitipekko.actors.router.edge.session.EdgeSession;
 import io.zitipekko.actors.token.InvalidTokenException;
+import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -17,6 +14,9 @@ import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.edge.StructuredError;
+import java.time.Clock;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -38,7 +38,13 @@ public final class TokenRenewal {
      * @param renew gives an accepted token to all channels of its API session
      * @param close closes the channel with a reason
      */
-    public TokenRenewal(Channel channel, RouterDataModel model, Clock clock, SdkCertificates certificates, BiConsumer<String, AccessToken> renew, Consumer<String> close) {
+    public TokenRenewal(
+            Channel channel,
+            RouterDataModel model,
+            Clock clock,
+            SdkCertificates certificates,
+            BiConsumer<String, AccessToken> renew,
+            Consumer<String> close) {
         this.channel = channel;
         this.model = model;
         this.clock = clock;
@@ -73,8 +79,7 @@ public final class TokenRenewal {
             refuse(request, EdgeErrorCode.INVALID_API_SESSION, "invalid token, API session id does not match");
             return;
         }
-        if (access.endedBy(model, clock.instant())
-                .isPresent()) {
+        if (access.endedBy(model, clock.instant()).isPresent()) {
             refuse(request, EdgeErrorCode.INVALID_API_SESSION, "invalid token, revoked");
             return;
         }
@@ -84,11 +89,10 @@ public final class TokenRenewal {
             return;
         }
         renew.accept(token, access);
-        channel
-                .reply(
-                        Lane.HIGH,
-                        request,
-                        Message.of(EdgeContentType.UPDATE_TOKEN_SUCCESS, Headers.EMPTY, ByteString.emptyByteString()));
+        channel.reply(
+                Lane.HIGH,
+                request,
+                Message.of(EdgeContentType.UPDATE_TOKEN_SUCCESS, Headers.EMPTY, ByteString.emptyByteString()));
     }
 
     private void refuse(Message request, EdgeErrorCode code, String text) {

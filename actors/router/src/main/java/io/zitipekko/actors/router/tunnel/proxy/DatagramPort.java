@@ -1,7 +1,7 @@
 package io.zitipekko.actors.router.tunnel.proxy;
 
-import io.zitipekko.transport.dial.UdpSocket;
 import io.zitipekko.transport.dial.Datagram;
+import io.zitipekko.transport.dial.UdpSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -1,15 +1,14 @@
 package io.zitipekko.actors.router.tunnel.proxy;
 
-import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.actors.router.RouterSettings.ServicePort;
 import io.zitipekko.actors.router.dial.ServerConnection;
 import io.zitipekko.actors.router.tunnel.proxy.ServiceDials.Opened;
 import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.dial.LocalInterface;
 import io.zitipekko.transport.eventloop.KeepAlive;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.text.Cause;
-import io.zitipekko.transport.tls.TlsPeer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.ActorAttributes;
@@ -41,7 +39,6 @@ final class PortOpener {
 
     /** A program may try again at once, for as long as its service has no host. */
     private static final RefusalLimiter TOLD = RefusalLimiter.everyMinute();
-
 
     private PortOpener() {}
 

@@ -1,6 +1,5 @@
 package io.zitipekko.actors.router.tunnel.proxy;
 
-import io.zitipekko.transport.address.AddressText;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -13,6 +12,7 @@ import io.zitipekko.actors.router.datamodel.RouterDataModel.ServiceEntry;
 import io.zitipekko.actors.router.tunnel.OpenCircuits;
 import io.zitipekko.actors.router.tunnel.TunnelParts;
 import io.zitipekko.actors.router.tunnel.config.AppData;
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -24,11 +24,9 @@ import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Response;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.secret.KeyExchange;
 import io.zitipekko.transport.secret.SessionKeys;
-import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.XgressAddress;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
-import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 /** Dials services with the router's own identity (protocol/03 section 8.7). */
 final class ServiceDials {
     private static final String TRACE_TYPE = "xgress/tunnel";
-
 
     /**
      * An open circuit.
