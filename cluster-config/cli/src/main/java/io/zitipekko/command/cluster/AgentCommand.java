@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code agent …}: asks a node that runs on this machine as the same user. Needs no log-in. */
+/** {@code agent …}: asks a node that runs on this machine as the same user. Needs no login. */
 @Command(
         name = "agent",
         description = "Manage a node that runs on this machine. Needs no login.",
@@ -41,7 +41,7 @@ public final class AgentCommand {
         @Nullable
         String id;
 
-        @Option(names = "--timeout", description = "How long to wait for the response (default: ${DEFAULT-VALUE}).")
+        @Option(names = "--timeout", paramLabel = "DURATION", description = "How long to wait for the response (default: ${DEFAULT-VALUE}).")
         String timeout = "10m";
 
         @Override

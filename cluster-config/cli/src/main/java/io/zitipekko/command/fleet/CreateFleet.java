@@ -22,7 +22,7 @@ final class CreateFleet implements Runnable {
     @Mixin
     RoleAttributes attributes = new RoleAttributes();
 
-    @Option(names = "--limit", description = "Maximum number of routers (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of routers (default: ${DEFAULT-VALUE}).")
     int limit = 50;
 
     @Formerly("--until")

@@ -23,7 +23,7 @@ final class UpdateFleet implements Runnable {
     @Parameters(paramLabel = "FLEET", description = "Name or id of the fleet.")
     String fleet = "";
 
-    @Option(names = "--limit", description = "Maximum number of routers.")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of routers.")
     @Nullable
     Integer limit;
 
