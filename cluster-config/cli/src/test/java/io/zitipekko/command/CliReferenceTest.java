@@ -1,0 +1,25 @@
+package io.zitipekko.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+final class CliReferenceTest {
+    private static final Path PAGE = Path.of("../../docs/reference/cli.md");
+    private static final String REGENERATE = "ziti.docs.regenerate";
+
+    @Test
+    void thePageMatchesTheCommands() throws IOException {
+        String generated = CliReference.of(Main.commandLine().getCommandSpec());
+        if (Boolean.getBoolean(REGENERATE)) {
+            Files.writeString(PAGE, generated);
+        }
+
+        assertThat(PAGE)
+                .as("docs/reference/cli.md is out of date: run 'mvn -q -pl cluster-config/cli -am test -Dtest=CliReferenceTest -D%s=true'", REGENERATE)
+                .hasContent(generated);
+    }
+}
