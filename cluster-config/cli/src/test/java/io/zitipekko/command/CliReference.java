@@ -43,7 +43,10 @@ final class CliReference {
     static String of(CommandSpec program) {
         CliReference reference = new CliReference();
         reference.page.append("| Command | Purpose |\n|---|---|\n");
-        subcommands(program).forEach(command -> reference.row(link(command), text(command.usageMessage().description()).replaceFirst("\\. .*", ".")));
+        subcommands(program)
+                .forEach(command -> reference.row(
+                        link(command),
+                        text(command.usageMessage().description()).replaceFirst("\\. .*", ".")));
         subcommands(program).forEach(command -> reference.describe(command, "##"));
         return reference.page.toString();
     }
@@ -55,7 +58,9 @@ final class CliReference {
             page.append(" ").append(text(command.usageMessage().footer()));
         }
         if (command.aliases().length > 0) {
-            page.append(" Alias: ").append(code(Arrays.stream(command.aliases()))).append(".");
+            page.append(" Alias: ")
+                    .append(code(Arrays.stream(command.aliases())))
+                    .append(".");
         }
         page.append("\n");
         arguments(command);
@@ -90,7 +95,11 @@ final class CliReference {
     }
 
     private void row(String name, String description) {
-        page.append("| ").append(name.replace("|", "\\|")).append(" | ").append(description.replace("|", "\\|")).append(" |\n");
+        page.append("| ")
+                .append(name.replace("|", "\\|"))
+                .append(" | ")
+                .append(description.replace("|", "\\|"))
+                .append(" |\n");
     }
 
     private static String label(PositionalParamSpec parameter) {
@@ -104,16 +113,21 @@ final class CliReference {
             value = option.arity().max() == 0 ? "" : "[=BOOL]";
         } else if (option.paramLabel().startsWith("<")) {
             // Picocli's own label is the name of the field.
-            value = value.replaceAll("[<>]", "").replaceAll("([a-z])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT);
+            value = value.replaceAll("[<>]", "")
+                    .replaceAll("([a-z])([A-Z])", "$1_$2")
+                    .toUpperCase(Locale.ROOT);
         }
         return "`" + String.join(", ", option.names()) + value + "`";
     }
 
     private static String name(OptionSpec option) {
-return Arrays.stream(option.names()).filter(name -> name.startsWith("--")).findFirst().orElse(option.longestName());
-}
+        return Arrays.stream(option.names())
+                .filter(name -> name.startsWith("--"))
+                .findFirst()
+                .orElse(option.longestName());
+    }
 
-/** Sorted, because reflection promises no order. */
+    /** Sorted, because reflection promises no order. */
     private static List<OptionSpec> options(CommandSpec command) {
         return command.options().stream()
                 .filter(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp())
@@ -131,7 +145,10 @@ return Arrays.stream(option.names()).filter(name -> name.startsWith("--")).findF
 
     /** The help quotes commands and values with apostrophes. */
     private static String text(String[] lines) {
-        return String.join(" ", lines).strip().replaceAll("(?<![\\w'])'([^']+)'(?!\\w)", "`$1`").replace("'' ", "`''` ");
+        return String.join(" ", lines)
+                .strip()
+                .replaceAll("(?<![\\w'])'([^']+)'(?!\\w)", "`$1`")
+                .replace("'' ", "`''` ");
     }
 
     private static String code(Stream<String> words) {

@@ -19,7 +19,9 @@ final class CliReferenceTest {
         }
 
         assertThat(PAGE)
-                .as("docs/reference/cli.md is out of date: run 'mvn -q -pl cluster-config/cli -am test -Dtest=CliReferenceTest -D%s=true'", REGENERATE)
+                .as(
+                        "docs/reference/cli.md is out of date: run 'mvn -q -pl cluster-config/cli -am test -Dtest=CliReferenceTest -D%s=true'",
+                        REGENERATE)
                 .hasContent(generated);
     }
 }

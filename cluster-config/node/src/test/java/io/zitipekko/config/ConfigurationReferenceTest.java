@@ -3,19 +3,19 @@ package io.zitipekko.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.nio.file.Path;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * config files here have every section, and no key that has a default. Add a new section to them.
  */
 final class ConfigurationReferenceTest {
-    private static final String IDENTITY = "{cert: CERT, server_cert: CERT, key: KEY, ca: CA, alt_server_certs: [{server_cert: CERT}]}";
+    private static final String IDENTITY =
+            "{cert: CERT, server_cert: CERT, key: KEY, ca: CA, alt_server_certs: [{server_cert: CERT}]}";
 
     private static final String ALL_NODES =
             """
@@ -52,7 +53,9 @@ final class ConfigurationReferenceTest {
             """;
 
     private enum Node {
-        CONTROLLER("Controller", "ctrl1",
+        CONTROLLER(
+                "Controller",
+                "ctrl1",
                 """
                 cluster: {dataDir: data, pekko: {host: localhost, port: 6262}}
                 ctrl: {listener: "tls:localhost:1280", options: {}}
@@ -70,7 +73,9 @@ final class ConfigurationReferenceTest {
                     subscriptions: [{type: usage}]
                     handler: {type: file, format: json, path: events.log}
                 """),
-        ROUTER("Router", "r1",
+        ROUTER(
+                "Router",
+                "r1",
                 """
                 ctrl: {endpoints: ["tls:localhost:1280"], join: cluster, options: {}, heartbeats: {}}
                 proxy: {type: http, address: "localhost:3128"}
@@ -121,8 +126,10 @@ final class ConfigurationReferenceTest {
     @EnumSource
     void everyKeyThatANodeReadsIsDocumented(Node node) {
         assertThat(requested(node))
-                .filteredOn(path -> documented.stream().noneMatch(key ->
-                        (node.has(key) && key.path().equals(path)) || key.path().startsWith(path + ".") || key.path().startsWith(path + "[].")))
+                .filteredOn(path -> documented.stream()
+                        .noneMatch(key -> (node.has(key) && key.path().equals(path))
+                                || key.path().startsWith(path + ".")
+                                || key.path().startsWith(path + "[].")))
                 .as("keys that are missing from docs/reference/configuration.md")
                 .isEmpty();
     }
@@ -142,7 +149,9 @@ final class ConfigurationReferenceTest {
     @ParameterizedTest
     @EnumSource
     void settingTheDocumentedDefaultsChangesNothing(Node node) {
-        List<DocumentedKey> keys = documented.stream().filter(key -> node.has(key) && !key.defaultValue().isEmpty()).toList();
+        List<DocumentedKey> keys = documented.stream()
+                .filter(key -> node.has(key) && !key.defaultValue().isEmpty())
+                .toList();
         Map<?, ?> explicit = config(node);
         keys.forEach(key -> set(explicit, key.path(), key.defaultValue()));
 
@@ -158,12 +167,15 @@ final class ConfigurationReferenceTest {
     @ParameterizedTest
     @EnumSource
     void aRequiredKeyCannotBeLeftOut(Node node) {
-        assertThat(documented).filteredOn(key -> node.has(key) && key.required()).isNotEmpty().allSatisfy(key -> {
-            Map<?, ?> config = config(node);
-            set(config, key.path(), null);
+        assertThat(documented)
+                .filteredOn(key -> node.has(key) && key.required())
+                .isNotEmpty()
+                .allSatisfy(key -> {
+                    Map<?, ?> config = config(node);
+                    set(config, key.path(), null);
 
-            assertThatThrownBy(() -> read(node, section(config))).isInstanceOf(ConfigException.class);
-        });
+                    assertThatThrownBy(() -> read(node, section(config))).isInstanceOf(ConfigException.class);
+                });
     }
 
     private static Set<String> requested(Node node) {

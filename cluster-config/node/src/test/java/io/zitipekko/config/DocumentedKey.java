@@ -1,10 +1,10 @@
 package io.zitipekko.config;
 
-import java.util.List;
-import java.nio.file.Path;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -29,7 +29,9 @@ record DocumentedKey(String chapter, String path, boolean required, String defau
             } else if (line.startsWith("| Key |")) {
                 prefixes = List.of("");
             } else if (line.startsWith("| Key in ")) {
-                prefixes = literals(cells[1]).stream().map(section -> section + ".").toList();
+                prefixes = literals(cells[1]).stream()
+                        .map(section -> section + ".")
+                        .toList();
             } else {
                 for (String prefix : prefixes) {
                     keys.addAll(row(chapter, prefix, literals(cells[1]), cells[2].strip()));
@@ -44,7 +46,11 @@ record DocumentedKey(String chapter, String path, boolean required, String defau
         List<String> defaults = cell.matches("`[^`]+`(, `[^`]+`)*") ? literals(cell) : List.of("");
         List<DocumentedKey> keys = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            keys.add(new DocumentedKey(chapter, prefix + names.get(i), cell.equals("required"), defaults.get(defaults.size() == 1 ? 0 : i)));
+            keys.add(new DocumentedKey(
+                    chapter,
+                    prefix + names.get(i),
+                    cell.equals("required"),
+                    defaults.get(defaults.size() == 1 ? 0 : i)));
         }
         return keys;
     }

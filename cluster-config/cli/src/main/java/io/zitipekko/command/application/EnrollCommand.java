@@ -37,7 +37,8 @@ public final class EnrollCommand implements Runnable {
     Path jwt = Path.of("");
 
     @Option(
-            names = {"-o", "--out"}, paramLabel = "FILE",
+            names = {"-o", "--out"},
+            paramLabel = "FILE",
             description = "Identity file to write (default: the token file's name, with .json).")
     Path out = Path.of("");
 

@@ -33,7 +33,10 @@ public final class ProxyCommand implements Callable<Integer> {
     @Mixin
     LogOptions log = new LogOptions();
 
-    @Option(names = "--bind", paramLabel = "ADDRESS", description = "Local address to listen on (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--bind",
+            paramLabel = "ADDRESS",
+            description = "Local address to listen on (default: ${DEFAULT-VALUE}).")
     String bind = "127.0.0.1";
 
     private record Offered(String service, int port) {}

@@ -41,7 +41,10 @@ public final class AgentCommand {
         @Nullable
         String id;
 
-        @Option(names = "--timeout", paramLabel = "DURATION", description = "How long to wait for the response (default: ${DEFAULT-VALUE}).")
+        @Option(
+                names = "--timeout",
+                paramLabel = "DURATION",
+                description = "How long to wait for the response (default: ${DEFAULT-VALUE}).")
         String timeout = "10m";
 
         @Override

@@ -80,7 +80,10 @@ public final class CreateFileCommand {
                 description = "Common name of the controller's certificate (default: ${DEFAULT-VALUE}).")
         String name = "ctrl1";
 
-        @Option(names = "--pki-root", paramLabel = "FOLDER", description = "PKI folder, as given to 'pki create' (default: ${DEFAULT-VALUE}).")
+        @Option(
+                names = "--pki-root",
+                paramLabel = "FOLDER",
+                description = "PKI folder, as given to 'pki create' (default: ${DEFAULT-VALUE}).")
         Path pki = Path.of("pki");
 
         @Mixin

@@ -55,7 +55,7 @@ public final class EdgeCommand {
             footer = {
                 "",
                 "With RELATED and NAME after the type, lists the entities related to one entity, e.g."
-+ " 'identity services alice' or 'service terminators web'."
+                        + " 'identity services alice' or 'service terminators web'."
             })
     static final class ListEntities implements Runnable {
         @Parameters(index = "0", paramLabel = "TYPE", description = "One of " + Collections.LISTED + ".")

@@ -25,7 +25,8 @@ abstract class RollingCommand implements Runnable {
     int batchSize = 1;
 
     @Option(
-            names = "--timeout", paramLabel = "DURATION",
+            names = "--timeout",
+            paramLabel = "DURATION",
             description =
                     "How long to wait for a batch's links and terminators to come back (default: ${DEFAULT-VALUE}).")
     String timeout = "5m";
@@ -80,7 +81,8 @@ abstract class RollingCommand implements Runnable {
                     + " terminators back.")
     static final class Restart extends RollingCommand {
         @Option(
-                names = "--drain", paramLabel = "DURATION",
+                names = "--drain",
+                paramLabel = "DURATION",
                 description = "How long to quiesce a router before it restarts (default: ${DEFAULT-VALUE}).")
         String drain = "5s";
 

@@ -21,23 +21,26 @@ public final class SetLogLevelCommand implements Runnable {
 
     @Option(
             names = {"-p", "--pid"},
-            description = "Process id of the node, if several run here.")
+            description = "Process id of the node, if several run on this machine.")
     @Nullable
     Long pid;
 
     @Option(
             names = {"-i", "--app-id"},
-            description = "Id of the node, if several run here.")
+            description = "Node id, if several nodes run on this machine.")
     @Nullable
     String id;
 
     @Option(
             names = {"-t", "--app-type"},
-            description = "controller or router, if both run here.")
+            description = "controller or router, if both run on this machine.")
     @Nullable
     String type;
 
-    @Option(names = "--timeout", description = "How long to wait for an answer (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "How long to wait for the response (default: ${DEFAULT-VALUE}).")
     String timeout = "5s";
 
     @Override

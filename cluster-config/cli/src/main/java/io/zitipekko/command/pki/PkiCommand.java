@@ -70,7 +70,10 @@ public final class PkiCommand {
     }
 
     static final class Spiffe {
-        @Option(names = "--spiffe-id", paramLabel = "URI", description = "SPIFFE id (URI SAN), e.g. spiffe://example/controller/ctrl1.")
+        @Option(
+                names = "--spiffe-id",
+                paramLabel = "URI",
+                description = "SPIFFE id (URI SAN), e.g. spiffe://example/controller/ctrl1.")
         String spiffe = "";
 
         Optional<SpiffeId> id() {

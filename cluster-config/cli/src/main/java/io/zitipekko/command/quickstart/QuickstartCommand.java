@@ -58,12 +58,14 @@ public final class QuickstartCommand implements Callable<Integer> {
     private static final int BESIDES = 4;
 
     @Option(
-            names = "--home", paramLabel = "FOLDER",
+            names = "--home",
+            paramLabel = "FOLDER",
             description = "Folder for the network's files, kept between runs (default: a temporary folder).")
     Path home = Path.of("");
 
     @Option(
-            names = "--port-base", paramLabel = "PORT",
+            names = "--port-base",
+            paramLabel = "PORT",
             description = "Controller port; the other nodes use the ports after it. 0 picks free ports (default:"
                     + " ${DEFAULT-VALUE}).")
     int portBase = 1280;
@@ -72,7 +74,8 @@ public final class QuickstartCommand implements Callable<Integer> {
     int routers = 2;
 
     @Option(
-            names = "--controllers", paramLabel = "N",
+            names = "--controllers",
+            paramLabel = "N",
             description = "Number of controllers. With an HA cluster, each node runs as a separate process that you"
                     + " can kill (default: ${DEFAULT-VALUE}).")
     int controllers = 1;

@@ -42,7 +42,8 @@ public final class RouterCommand {
         Path file = Path.of("");
 
         @Option(
-                names = {"-j", "--jwt"}, paramLabel = "FILE",
+                names = {"-j", "--jwt"},
+                paramLabel = "FILE",
                 required = true,
                 description = "Enrollment token file.")
         Path jwt = Path.of("");
@@ -65,7 +66,8 @@ public final class RouterCommand {
         Path file = Path.of("");
 
         @Option(
-                names = {"-j", "--jwt"}, paramLabel = "FILE",
+                names = {"-j", "--jwt"},
+                paramLabel = "FILE",
                 description = "Enrollment token file. If the router is not enrolled yet, it enrolls first.")
         @Nullable
         Path jwt;

@@ -201,24 +201,24 @@ class OpenZitiScriptsIT {
     }
 
     @Test
-void aBooleanOptionDoesNotConsumeTheNameOrOptionAfterIt() {
-run("edge", "create", "edge-router", "--no-traversal", "leaf", "--disabled", "--cost", "3");
+    void aBooleanOptionDoesNotConsumeTheNameOrOptionAfterIt() {
+        run("edge", "create", "edge-router", "--no-traversal", "leaf", "--disabled", "--cost", "3");
 
-JsonNode router = entity("edge-routers", "leaf");
-assertThat(List.of(router.path("noTraversal"), router.path("disabled"), router.path("cost")))
-.map(JsonNode::asText)
-.containsExactly("true", "true", "3");
-}
+        JsonNode router = entity("edge-routers", "leaf");
+        assertThat(List.of(router.path("noTraversal"), router.path("disabled"), router.path("cost")))
+                .map(JsonNode::asText)
+                .containsExactly("true", "true", "3");
+    }
 
-@Test
-void anEmptyVariableGivesANewIdentityTheDefault() {
-run("edge", "create", "identity", "unset", "--auth-policy", "", "--external-id", "", "-p", "");
+    @Test
+    void anEmptyVariableGivesANewIdentityTheDefault() {
+        run("edge", "create", "identity", "unset", "--auth-policy", "", "--external-id", "", "-p", "");
 
-assertThat(entity("identities", "unset").path("authPolicyId").asText()).isEqualTo("default");
-}
+        assertThat(entity("identities", "unset").path("authPolicyId").asText()).isEqualTo("default");
+    }
 
-@Test
-void theDataAndCostsOfAnIdentityAreChanged() {
+    @Test
+    void theDataAndCostsOfAnIdentityAreChanged() {
         run("edge", "create", "identity", "host");
         run("edge", "create", "service", "hosted");
 

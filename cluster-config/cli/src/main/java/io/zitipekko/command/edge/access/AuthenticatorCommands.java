@@ -85,13 +85,15 @@ public final class AuthenticatorCommands {
         boolean self;
 
         @Option(
-                names = {"-c", "--current"}, paramLabel = "PASSWORD",
+                names = {"-c", "--current"},
+                paramLabel = "PASSWORD",
                 description = "Your current password (default: prompt).")
         @Nullable
         String current;
 
         @Option(
-                names = {"-n", "--new"}, paramLabel = "PASSWORD",
+                names = {"-n", "--new"},
+                paramLabel = "PASSWORD",
                 description = "Your new password (default: prompt).")
         @Nullable
         String fresh;

@@ -75,7 +75,8 @@ public final class LoginCommand implements Runnable {
     String token = "";
 
     @Option(
-            names = "--ca", paramLabel = "FILE",
+            names = "--ca",
+            paramLabel = "FILE",
             description =
                     "PEM file of CAs to trust (default: fetch them from the controller and ask for confirmation).")
     Path ca = Path.of("");
