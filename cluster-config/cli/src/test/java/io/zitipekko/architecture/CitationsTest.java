@@ -1,5 +1,8 @@
 package io.zitipekko.architecture;
 
+import static io.zitipekko.architecture.SourceTree.ROOT;
+import static io.zitipekko.architecture.SourceTree.pages;
+import static io.zitipekko.architecture.SourceTree.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -20,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** Comments cite sections of docs/internals/protocol, as "protocol/03 section 8.4". Pages cite tests and link to each other. Each target must exist. */
 final class CitationsTest {
-    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String NUMBER = "\\d+(?:\\.\\d+)?";
     private static final Pattern CITATION = Pattern.compile(
             "protocol/(\\d\\d),?\\s+(?:\\*\\s+)?sections?\\s+(" + NUMBER + "(?:(?:, | and | to )" + NUMBER + ")*)");
@@ -29,8 +31,6 @@ final class CitationsTest {
     /** A link within the project: a path, a heading, or both. */
     private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s#]*)(?:#([^)\\s]+))?\\)");
 
-    private static final Pattern ANY_HEADING = Pattern.compile("(?m)^#{1,6} (.*)$");
-    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern NAMED_TEST = Pattern.compile("`([A-Z][a-z]\\w*(?:Test|IT))\\b[^`]*`");
 
     @Test
@@ -100,10 +100,8 @@ final class CitationsTest {
 
     /** The names that GitHub gives to the headings of a page. */
     private static Set<String> anchors(Path page) throws IOException {
-        return ANY_HEADING
-                .matcher(CODE_BLOCK.matcher(Files.readString(page)).replaceAll(""))
-                .results()
-                .map(heading -> heading.group(1).replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1"))
+        return SourceTree.headings(Files.readString(page)).stream()
+                .map(heading -> heading.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1"))
                 .map(heading -> heading.strip().toLowerCase(Locale.ROOT).replaceAll("(?U)[^\\w\\- ]", ""))
                 .map(heading -> heading.replace(' ', '-'))
                 .collect(Collectors.toSet());
@@ -128,23 +126,6 @@ final class CitationsTest {
                     .collect(Collectors.toSet());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static List<Path> sources() throws IOException {
-        try (Stream<Path> all = Files.walk(ROOT)) {
-            return all.filter(file -> file.toString().contains("/src/"))
-                    .filter(file -> file.toString().matches(".*\\.(java|proto|g4|conf)"))
-                    .toList();
-        }
-    }
-
-    private static List<Path> pages() throws IOException {
-        try (Stream<Path> own = Files.list(ROOT);
-                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            return Stream.concat(own, docs)
-                    .filter(file -> file.toString().endsWith(".md"))
-                    .toList();
         }
     }
 }

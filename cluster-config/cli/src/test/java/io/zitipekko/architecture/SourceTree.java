@@ -1,0 +1,48 @@
+package io.zitipekko.architecture;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The project's own files, for tests that read them as text. */
+final class SourceTree {
+    static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} (.*)$");
+
+    private SourceTree() {}
+
+    static List<Path> sources() throws IOException {
+        try (Stream<Path> all = Files.walk(ROOT)) {
+            return all.filter(file -> file.toString().contains("/src/"))
+                    .filter(file -> file.toString().matches(".*\\.(java|proto|g4|conf)"))
+                    .toList();
+        }
+    }
+
+    static List<Path> pages() throws IOException {
+        try (Stream<Path> own = Files.list(ROOT);
+                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+            return Stream.concat(own, docs)
+                    .filter(file -> file.toString().endsWith(".md"))
+                    .toList();
+        }
+    }
+
+    /** A page with its code blocks blanked. Line numbers stay. */
+    static String prose(String markdown) {
+        return CODE_BLOCK.matcher(markdown).replaceAll(block -> block.group().replaceAll("[^\\n]", ""));
+    }
+
+    /** The headings of a page in order, so the first is its title. */
+    static List<String> headings(String markdown) {
+        return HEADING.matcher(prose(markdown))
+                .results()
+                .map(heading -> heading.group(1))
+                .toList();
+    }
+}
