@@ -3,6 +3,7 @@ package io.zitipekko.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ final class CliReferenceTest {
                 .as(
                         "docs/reference/cli.md is out of date: run 'mvn -q -pl cluster-config/cli -am test -Dtest=CliReferenceTest -D%s=true'",
                         REGENERATE)
+                .usingCharset(StandardCharsets.UTF_8)
                 .hasContent(generated);
     }
 }
