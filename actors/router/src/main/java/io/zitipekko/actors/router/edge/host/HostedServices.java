@@ -152,6 +152,7 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
         this.creations = new TerminatorCreations(
                 controllers, hostings, answer -> context.pipeToSelf(answer, (created, never) -> new Created(created)));
         this.removals = context.spawn(TerminatorRemovals.create(controllers), "terminator-removals");
+        context.watch(removals);
     }
 
     @Override
