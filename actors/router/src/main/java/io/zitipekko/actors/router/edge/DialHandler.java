@@ -1,5 +1,7 @@
 package io.zitipekko.actors.router.edge;
 
+import java.time.Duration;
+import io.zitipekko.actors.dial.DialRetry;
 import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.EntityId;
@@ -61,12 +63,7 @@ final class DialHandler {
     /** Maximum length of a Connect's body. Longer ones are not read. */
     private static final int MAX_TOKEN = 16 * 1024;
 
-    /** How often a dial looks for a connected controller before it is refused. */
-    private static final int LOOKS_FOR_CONTROLLER = 12;
-
-    /** On the timer's own thread, because the usual pool starts a thread for each task on a machine with two cores. */
-    private static final Executor A_LITTLE_LATER =
-            CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
+    
 
     /** The service in a ConnectV2 is given by name. Otherwise it is an id. */
     private static final int BY_NAME = 1;
@@ -143,7 +140,7 @@ final class DialHandler {
                 .start("connect", SpanKind.SERVER, TraceHeader.of(request.headers()))
                 .with("ziti.identity", owner.identityId().value())
                 .with("ziti.service.id", grant.service().value());
-        return new Dial(owner, request, connId, grant, span);
+        return new Dial(owner, request, connId, grant, span, System.nanoTime());
     }
 
     /**
@@ -204,7 +201,7 @@ final class DialHandler {
             return;
         }
         EdgeParts parts = services.parts();
-        ask(dial, dial.owner.preference(parts.controllers().connected()), circuitRequest, LOOKS_FOR_CONTROLLER)
+        ask(dial, dial.owner.preference(parts.controllers().connected()), circuitRequest)
                 .whenComplete((answer, failure) -> answered(dial, pending, answer, failure));
     }
 
@@ -213,20 +210,22 @@ final class DialHandler {
      * moment.
      */
     private CompletionStage<Message> ask(
-            Dial dial, ControllerPreference preference, Message circuitRequest, int looks) {
+            Dial dial, ControllerPreference preference, Message circuitRequest) {
         EdgeParts parts = services.parts();
         return parts.controllers()
                 .request(preference, Lane.HIGH, circuitRequest, parts.circuitTimeout(), late -> parts.executor()
                         .execute(() -> removeUnused(dial, late)))
                 .exceptionallyCompose(failure -> {
                     Throwable cause = Cause.of(failure);
-                    if (looks == 0
-                            || !(cause instanceof ChannelClosedException || cause instanceof NoControllerException)) {
+                    Optional<Duration> delay = cause instanceof ChannelClosedException || cause instanceof NoControllerException
+                            ? DialRetry.NO_CONTROLLER.delay(Duration.ofNanos(System.nanoTime() - dial.arrivedNanos))
+                            : Optional.empty();
+                    if (delay.isEmpty()) {
                         return CompletableFuture.failedFuture(failure);
                     }
-                    return CompletableFuture.supplyAsync(
-                                    () -> ask(dial, ControllerPreference.MOST_RESPONSIVE, circuitRequest, looks - 1),
-                                    cause instanceof NoControllerException ? A_LITTLE_LATER : Runnable::run)
+                    // On the timer's own thread, because on two cores the common pool starts a thread for each task.
+                    Executor later = CompletableFuture.delayedExecutor(delay.get().toNanos(), TimeUnit.NANOSECONDS, Runnable::run);
+                    return CompletableFuture.supplyAsync(() -> ask(dial, ControllerPreference.MOST_RESPONSIVE, circuitRequest), later)
                             .thenCompose(Function.identity());
                 });
     }
@@ -418,7 +417,7 @@ final class DialHandler {
         connection.channel().reply(Lane.DEFAULT, request, answer);
     }
 
-    private record Dial(EdgeSession owner, Message request, int connId, Grant grant, Span span) {}
+    private record Dial(EdgeSession owner, Message request, int connId, Grant grant, Span span, long arrivedNanos) {}
 
     /** @param circuitEnd null if the SDK itself is the end */
     private record Opened(SdkEnd sdkEnd, @Nullable CircuitEnd circuitEnd) {

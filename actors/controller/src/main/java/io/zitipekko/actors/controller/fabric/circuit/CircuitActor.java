@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
+import java.util.Objects;
+import io.zitipekko.actors.controller.fabric.circuit.dial.DialRequest;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
@@ -107,44 +109,29 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
 
     record TimedOut(int attempt) implements Command {}
 
-    /** Looks for a terminator and a path again. */
-    private enum LookAgain implements Command {
+    /** Retries the admission, or the search for a terminator and a path. */
+    private enum Retry implements Command {
         INSTANCE
     }
 
     private static final String TIMER = "attempt";
-    /**
-     * A controller that has just started, or whose view of the model is a little behind, looks again before it says that
-     * something does not exist.
-     */
-    private static final Duration LOOK_AGAIN_AFTER = Duration.ofMillis(100);
-
-    private static final int LOOKS_FOR_TERMINATORS = 50;
-    /** Clients give up after five seconds, and another controller needs some of them. */
-    private static final int LOOKS_BEFORE_ANOTHER = 20;
-
-    private static final int LOOKS_AFTER_A_PAUSE = 5;
-    private static final int LOOKS_FOR_SESSIONS = 20;
 
     private final CircuitContext state;
     private final TimerScheduler<Command> timers;
-    private final ConnectedRouter ingress;
-    private final Message request;
+    private final DialRequest request;
     private final CircuitDial dial;
     private final CircuitId id;
     private final CircuitTable.Entry entry;
     private final ActorRef<Circuits.Command> parent;
-    private final Instant arrived;
     private final Span span;
     /** Routers that have, or may have, routes of an abandoned attempt. */
-    private final Set<RouterId> leftovers = new HashSet<>();
+    private final Set<RouterId> staleRoutes = new HashSet<>();
     /** Terminators that their routers did not know, or whose routers were silent or too busy. */
     private final Set<TerminatorId> avoided = new HashSet<>();
     /** Routers of hosts that did not answer, or were too busy to dial. */
     private final Set<RouterId> unable = new HashSet<>();
 
     private int attempt;
-    private int looks;
     private @Nullable RoutePlan plan;
     private Optional<SessionAccess> hostedBy = Optional.empty();
     private PeerData strategyData = PeerData.EMPTY;
@@ -155,53 +142,28 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private final Set<RouterId> awaited = new HashSet<>();
     private final Set<RouterId> routed = new HashSet<>();
 
-    /**
-     * @param ingress the requesting router
-     * @param request its message
-     * @param arrived time at which the message arrived
-     */
-    static Behavior<Command> create(
-            CircuitContext state,
-            OpeningCircuits opening,
-            ActorRef<Circuits.Command> parent,
-            ConnectedRouter ingress,
-            Message request,
-            Instant arrived) {
-        return create(state, opening, parent, ingress, request, arrived, LOOKS_FOR_SESSIONS);
-    }
-
-    private static Behavior<Command> create(
-            CircuitContext state,
-            OpeningCircuits opening,
-            ActorRef<Circuits.Command> parent,
-            ConnectedRouter ingress,
-            Message request,
-            Instant arrived,
-            int looks) {
+    static Behavior<Command> create(CircuitContext state, OpeningCircuits opening, ActorRef<Circuits.Command> parent, DialRequest request) {
+        ConnectedRouter ingress = request.router();
         return Behaviors.setup(context -> {
             CircuitAdmission.Verdict verdict;
             ModelView admittedBy = state.model().view();
             try {
-                verdict = opening.admit(context.getSelf().unsafeUpcast(), ingress.id(), request);
+                verdict = opening.admit(context.getSelf().unsafeUpcast(), ingress.id(), request.message());
             } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
                 LOG.debug("circuit request of {} cannot be decoded: {}", ingress, e.getMessage());
                 return Behaviors.stopped();
             }
             if (verdict instanceof CircuitAdmission.Refused refused) {
-                if (looks > 0 && refused.early()) {
+                Optional<Duration> delay = request.retryAdmission(refused);
+                if (delay.isPresent()) {
                     return Behaviors.withTimers(timers -> {
-                        timers.startSingleTimer(LookAgain.INSTANCE, LOOK_AGAIN_AFTER);
+                        timers.startSingleTimer(Retry.INSTANCE, delay.get());
                         return Behaviors.receiveMessage(
-                                again -> create(state, opening, parent, ingress, request, arrived, looks - 1));
+                                again -> create(state, opening, parent, request));
                     });
                 }
                 LOG.debug("circuit request from {} refused: {}", ingress, refused.text());
-                Message answer = CircuitReply.failure(request, refused.code(), refused.hint(), refused.text(), "");
-                // Rights do not depend on the routers that a controller reaches.
-                ingress.reply(
-                        Lane.HIGH,
-                        request,
-                        CircuitReply.last(answer, state.others().upToDate()));
+                request.refuse(refused);
                 state.events()
                         .publish(ingress.refusal(state.now(), PolicyType.DIAL, refused.parties(), refused.text()));
                 return Behaviors.stopped();
@@ -211,11 +173,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                     .orElseGet(() -> new CircuitId(UUID.randomUUID().toString()));
             CircuitTable.Entry entry = new CircuitTable.Entry(context.getSelf(), ingress.id(), dial);
             if (!state.circuits().reserve(id, entry)) {
-                String text = "circuit id " + id + " is in use";
-                ingress.reply(
-                        Lane.HIGH,
-                        request,
-                        CircuitReply.failure(request, EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, text, ""));
+                request.refuse(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "circuit id " + id + " is in use");
                 return Behaviors.stopped();
             }
             // Check again: the right may have been revoked before this circuit was registered. Dials without a session
@@ -227,15 +185,11 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             if (lost.isPresent()) {
                 state.circuits().release(id, entry);
                 state.events().publish(ingress.refusal(state.now(), PolicyType.DIAL, dial.parties(), lost.get()));
-                ingress.reply(
-                        Lane.HIGH,
-                        request,
-                        CircuitReply.failure(
-                                request, EdgeErrorCode.ACCESS_DENIED, RetryHint.START_OVER, lost.get(), ""));
+                request.refuse(EdgeErrorCode.ACCESS_DENIED, RetryHint.START_OVER, lost.get());
                 return Behaviors.stopped();
             }
             return Behaviors.withTimers(timers -> new CircuitActor(
-                            context, timers, state, parent, ingress, request, dial, id, entry, arrived)
+                            context, timers, state, parent, request, dial, id, entry)
                     .begin());
         });
     }
@@ -245,23 +199,18 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             TimerScheduler<Command> timers,
             CircuitContext state,
             ActorRef<Circuits.Command> parent,
-            ConnectedRouter ingress,
-            Message request,
-            CircuitDial dial,
+            DialRequest request, CircuitDial dial,
             CircuitId id,
-            CircuitTable.Entry entry,
-            Instant arrived) {
+            CircuitTable.Entry entry) {
         super(context);
         this.state = state;
         this.timers = timers;
         this.parent = parent;
-        this.ingress = ingress;
         this.request = request;
         this.dial = dial;
         this.id = id;
         this.entry = entry;
         this.tags = dial.tags();
-        this.arrived = arrived;
         this.span = state.tracer()
                 .start("create circuit", SpanKind.SERVER, TraceHeader.of(dial.clientData()))
                 .with("ziti.circuit", id.value())
@@ -273,7 +222,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         return newReceiveBuilder()
                 .onMessage(Routed.class, this::routed)
                 .onMessage(TimedOut.class, this::timedOut)
-                .onMessage(LookAgain.class, again -> attempt(attempt))
+                .onMessage(Retry.class, again -> attempt(attempt))
                 .onMessage(LinkLost.class, this::linkLost)
                 .onMessage(Remove.class, this::remove)
                 .onMessage(EndClosed.class, this::endClosed)
@@ -299,10 +248,11 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         egressData = PeerData.EMPTY;
         plan = null;
         tags = dial.tags();
-        TerminatorSelection.Outcome outcome = TerminatorSelection.select(state, ingress.id(), dial, avoided, unable);
+        TerminatorSelection.Outcome outcome = TerminatorSelection.select(state, entry.ingress(), dial, avoided, unable);
         if (outcome instanceof TerminatorSelection.None none) {
-            if (looks++ < looksForTerminators()) {
-                timers.startSingleTimer(TIMER, LookAgain.INSTANCE, LOOK_AGAIN_AFTER);
+            Optional<Duration> delay = request.retrySelection();
+            if (delay.isPresent()) {
+                timers.startSingleTimer(TIMER, Retry.INSTANCE, delay.get());
                 return this;
             }
             return fail(none.failure());
@@ -335,22 +285,13 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         return this;
     }
 
-    /** A controller that was suspended needs a moment before it knows that it lacks something. */
-    private int looksForTerminators() {
-        if (state.others().settling()) {
-            return ingress.status().isOurs() && state.others().mayDoMore()
-                    ? LOOKS_BEFORE_ANOTHER
-                    : LOOKS_FOR_TERMINATORS;
-        }
-        return state.others().present() ? LOOKS_AFTER_A_PAUSE : 0;
-    }
 
     private Behavior<Command> routed(Routed message) {
         RouteResult result = message.result();
         if (result.attempt() != attempt) {
             // This late answer belongs to an abandoned attempt. Its routes are removed when the result is known.
             if (result.success()) {
-                leftovers.add(message.from());
+                staleRoutes.add(message.from());
             }
             return this;
         }
@@ -376,7 +317,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     }
 
     private RoutePlan plan() {
-        return java.util.Objects.requireNonNull(plan);
+        return Objects.requireNonNull(plan);
     }
 
     private void invalidTerminator(RouterId from, RouteResult result) {
@@ -437,8 +378,8 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
      * routes would stay.
      */
     private void abandonAttempt() {
-        leftovers.addAll(routed);
-        leftovers.addAll(awaited);
+        staleRoutes.addAll(routed);
+        staleRoutes.addAll(awaited);
     }
 
     private Behavior<Command> fail(CircuitFailure failure) {
@@ -448,11 +389,9 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private Behavior<Command> fail(EdgeErrorCode code, RetryHint hint, CircuitFailure failure) {
         abandonAttempt();
         span.end(failure.text());
-        leftovers.forEach(r -> state.unroutes().unroute(r, id, true));
+        staleRoutes.forEach(r -> state.unroutes().unroute(r, id, true));
         state.circuits().release(id, entry);
-        Message answer = CircuitReply.failure(request, code, hint, failure.text(), id.value());
-        boolean last = !failure.isOfKnowledge() || !state.others().mayDoMore();
-        ingress.reply(Lane.HIGH, request, CircuitReply.last(answer, last));
+        request.fail(id, code, hint, failure);
         publish(failure, false);
         LOG.debug("circuit {} failed: {}", id, failure.text());
         return Behaviors.stopped();
@@ -460,10 +399,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
 
     /** Each attempt has an event, because the next one may fail for another reason or reach another host. */
     private void publish(CircuitFailure failure, boolean triedAgain) {
-        Instant now = state.now();
-        state.events()
-                .publish(CircuitEvents.failed(
-                        now, id, dial, plan, failure, tags, cost, Duration.between(arrived, now), triedAgain));
+        state.events().publish(CircuitEvents.failed(state.now(), id, dial, plan, failure, tags, cost, request.elapsed(), triedAgain));
     }
 
     private Behavior<Command> opened() {
@@ -482,14 +418,14 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         }
         Message answer;
         try {
-            answer = CircuitReply.success(request, id.value(), plan().ingressAddress(), peerData, tags);
+            answer = CircuitReply.success(request.message(), id.value(), plan().ingressAddress(), peerData, tags);
         } catch (IllegalArgumentException e) {
             return fail(new CircuitFailure(
                     CircuitFailure.Cause.ROUTER_ERR_GENERIC,
                     "the host's peer data cannot be forwarded: " + e.getMessage()));
         }
-        leftovers.removeAll(plan().path().nodes());
-        leftovers.forEach(r -> state.unroutes().unroute(r, id, true));
+        staleRoutes.removeAll(plan().path().nodes());
+        staleRoutes.forEach(r -> state.unroutes().unroute(r, id, true));
         Instant now = state.now();
         CircuitStatus status = new CircuitStatus(
                 id,
@@ -508,10 +444,10 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         parent.tell(new Circuits.Settled(getContext().getSelf()));
         span.end();
         Behavior<Command> open = OpenCircuit.create(state, timers, entry, dial, plan(), status);
-        state.events().publish(CircuitEvents.created(now, status, dial, plan(), cost, Duration.between(arrived, now)));
+        state.events().publish(CircuitEvents.created(now, status, dial, plan(), cost, request.elapsed()));
         CircuitAccess.lost(entry, state.model().view(), now)
                 .ifPresent(reason -> getContext().getSelf().tell(new Remove(true, reason)));
-        if (!ingress.reply(Lane.HIGH, request, answer)) {
+        if (!request.reply(answer)) {
             // The requesting router has disconnected, so nobody would ever close the circuit.
             getContext().getSelf().tell(new Remove(true, "the requesting router disconnected"));
         }
@@ -521,7 +457,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private Behavior<Command> remove(Remove remove) {
         remove.replyTo().ifPresent(r -> r.tell(Done.getInstance()));
         if (plan != null) {
-            leftovers.addAll(plan.path().nodes());
+            staleRoutes.addAll(plan.path().nodes());
         }
         return fail(new CircuitFailure(CircuitFailure.Cause.ROUTER_ERR_GENERIC, remove.reason()));
     }
@@ -534,7 +470,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         boolean itsEnd = closed.from().equals(plan().path().egress())
                 || closed.from().equals(plan().path().ingress());
         if (itsEnd && routed.contains(closed.from())) {
-            leftovers.addAll(plan().path().nodes());
+            staleRoutes.addAll(plan().path().nodes());
             return fail(new CircuitFailure(
                     CircuitFailure.Cause.ROUTER_ERR_GENERIC, "one end closed while the circuit was being created"));
         }

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
+import io.zitipekko.actors.controller.fabric.circuit.dial.DialRequest;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitReply;
@@ -203,23 +204,17 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
 
     private Behavior<Command> dial(Dial dial) {
         RouterId router = dial.router().id();
+        DialRequest request = new DialRequest(dial.router(), dial.request(), state.others());
         if (opening.isFull(router)) {
-            dial.router()
-                    .reply(
-                            Lane.HIGH,
-                            dial.request(),
-                            CircuitReply.failure(
-                                    dial.request(),
+            request.refuse(
                                     EdgeErrorCode.INTERNAL,
                                     RetryHint.TOO_BUSY,
-                                    "router " + router + " has too many pending circuits",
-                                    ""));
+                                    "router " + router + " has too many pending circuits");
             return this;
         }
-        Instant arrived = state.now();
         ActorRef<CircuitActor.Command> circuit = getContext()
                 .spawnAnonymous(CircuitActor.create(
-                        state, opening, getContext().getSelf(), dial.router(), dial.request(), arrived));
+                        state, opening, getContext().getSelf(), request));
         opening.begin(circuit.unsafeUpcast(), router);
         getContext().watch(circuit);
         return this;

@@ -68,7 +68,7 @@ public final class CircuitReply {
      *
      * @param last whether no other controller can open the circuit either
      */
-    public static Message last(Message failure, boolean last) {
+    static Message last(Message failure, boolean last) {
         return last
                 ? failure
                 : failure.withHeaders(failure.headers().toBuilder()
@@ -81,7 +81,7 @@ public final class CircuitReply {
      *
      * @param circuitId empty if the circuit has no id yet
      */
-    public static Message failure(Message request, EdgeErrorCode code, RetryHint hint, String text, String circuitId) {
+    static Message failure(Message request, EdgeErrorCode code, RetryHint hint, String text, String circuitId) {
         return request.contentType() == ControlContentType.CIRCUIT_REQUEST
                 ? Message.of(ControlContentType.CIRCUIT_FAILED, Headers.EMPTY, text)
                 : new EdgeError(code, hint, text, circuitId).toMessage();

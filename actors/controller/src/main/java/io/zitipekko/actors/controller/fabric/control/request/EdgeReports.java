@@ -142,7 +142,7 @@ public final class EdgeReports implements ControlRequests.Subject {
      * revocations, so it keeps its own until this controller has caught up. If that does not happen although there is a
      * leader, the model was restored from a backup. A disabled router has a model, too, but does not tell its index.
      */
-    private void subscribe(DataModelPublisher.Subscribe wanted, int looks) {
+    private void subscribe(DataModelPublisher.Subscribe wanted, int retries) {
         boolean ahead = others.present()
                 && Long.compareUnsigned(
                                 wanted.currentIndex(), state.model().view().index())
@@ -150,10 +150,10 @@ public final class EdgeReports implements ControlRequests.Subject {
         boolean mayBeAhead =
                 wanted.currentIndex() == 0 && !wanted.timelineId().isEmpty() && others.present() && !others.upToDate();
         if ((ahead || mayBeAhead)
-                && looks > 0
+                && retries > 0
                 && !wanted.router().isClosed()
                 && wanted.equals(held.get(wanted.router()))) {
-            IN_A_SECOND.execute(() -> subscribe(wanted, others.upToDate() ? looks - 1 : looks));
+            IN_A_SECOND.execute(() -> subscribe(wanted, others.upToDate() ? retries - 1 : retries));
         } else if (held.remove(wanted.router(), wanted)) {
             dataModel.tell(wanted);
         }

@@ -61,7 +61,7 @@ public final class HostedTerminators implements ControlRequests.Subject {
     /** Limit on instance id, secret and peer data together. All controllers keep them and tell each other. */
     static final int MAX_DETAILS = 4 * 1024;
 
-    private static final int LOOKS = 20;
+    private static final int RETRIES = 20;
     /** A router that has restarted announces its terminators earlier, and an OpenZiti router repeats them later. */
     private static final Duration ANNOUNCES_WITHIN = Duration.ofSeconds(8);
 
@@ -90,17 +90,17 @@ public final class HostedTerminators implements ControlRequests.Subject {
     }
 
     private void create(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
-        create(router, message, CreateTerminatorV2Request.parseFrom(message.bodyBytes()), LOOKS);
+        create(router, message, CreateTerminatorV2Request.parseFrom(message.bodyBytes()), RETRIES);
     }
 
-    /** @param looks how often to look for an unknown session, which another controller may have made a moment ago */
-    private void create(ConnectedRouter router, Message message, CreateTerminatorV2Request request, int looks) {
+    /** @param retries how often to look again for an unknown session, which another controller may have made a moment ago */
+    private void create(ConnectedRouter router, Message message, CreateTerminatorV2Request request, int retries) {
         Refusal refusal = null;
         DialDecision decision = authorizer.decide(
                 request.getApiSessionToken(), request.getSessionToken(), PolicyType.BIND, router.id());
         if (decision instanceof DialDecision.Denied denied) {
-            if (denied.early() && looks > 0) {
-                LATER.execute(() -> create(router, message, request, looks - 1));
+            if (denied.early() && retries > 0) {
+                LATER.execute(() -> create(router, message, request, retries - 1));
                 return;
             }
             refusal = refusal(denied);
@@ -258,13 +258,13 @@ public final class HostedTerminators implements ControlRequests.Subject {
 
     private void update(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
         UpdateTerminatorRequest request = UpdateTerminatorRequest.parseFrom(message.bodyBytes());
-        whenKnown(router, request.getTerminatorId(), () -> update(router, message, request), LOOKS);
+        whenKnown(router, request.getTerminatorId(), () -> update(router, message, request), RETRIES);
     }
 
     /** OpenZiti's routers announce a terminator to the leader, and may send its first change to another controller. */
-    private void whenKnown(ConnectedRouter router, String id, Runnable change, int looks) {
-        if (looks > 0 && state.others().present() && own(router, id).isEmpty()) {
-            LATER.execute(() -> whenKnown(router, id, change, looks - 1));
+    private void whenKnown(ConnectedRouter router, String id, Runnable change, int retries) {
+        if (retries > 0 && state.others().present() && own(router, id).isEmpty()) {
+            LATER.execute(() -> whenKnown(router, id, change, retries - 1));
         } else {
             change.run();
         }
@@ -420,7 +420,7 @@ public final class HostedTerminators implements ControlRequests.Subject {
 
     private void updateTunnel(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
         UpdateTunnelTerminatorRequest request = UpdateTunnelTerminatorRequest.parseFrom(message.bodyBytes());
-        whenKnown(router, request.getTerminatorId(), () -> updateTunnel(router, message, request), LOOKS);
+        whenKnown(router, request.getTerminatorId(), () -> updateTunnel(router, message, request), RETRIES);
     }
 
     private void updateTunnel(ConnectedRouter router, Message message, UpdateTunnelTerminatorRequest request) {
