@@ -45,8 +45,9 @@ import org.jspecify.annotations.Nullable;
  * failure of the log ends all writing on this member until its restart.
  */
 public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Command> {
+    static final String UNKNOWN_RESULT = "This change may or may not have been applied";
+
     private static final int MAX_BATCH = 256;
-    private static final int MOST_VAIN = 6;
     private static final int MAX_BATCH_BYTES = 1 << 20;
     /** Leaves room for the header of the entry. */
     private static final int MAX_SET_BYTES = LogEntry.MAX_BYTES - 64 * 1024;
@@ -54,12 +55,12 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
     private static final int MAX_QUEUE = 20_000;
     private static final Duration BUILT_INS_AGAIN = Duration.ofMillis(100);
     /** Time in which callers usually have their next change ready. */
-    private static final Duration GATHERING = Duration.ofMillis(3);
+    private static final Duration WINDOW_TIME = Duration.ofMillis(3);
 
     private final Replica replica;
     private final ReplicatedLog log;
     private final BoundedWork examination;
-    private final Duration gathering;
+    private final Duration windowTime;
     private final Deque<Examined> queue = new ArrayDeque<>();
     /** Proposals that are being checked, queued or written, so that a repeated one is not accepted twice. */
     private final Set<CallId> known = new HashSet<>();
@@ -72,16 +73,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
     /** Encoded changes that must be written before the first proposal of the queue. */
     private final Deque<byte[]> ahead = new ArrayDeque<>();
 
-    /** The next entry waits for so many proposals, or until their callers had enough time. */
-    private int awaited;
-    /** How many of them were missing when the entry began to wait. */
-    private int missing;
-    /** How often an entry has waited. */
-    private int gatherings;
-    /** How many times in a row most of the callers did not come back, up to {@link #MOST_VAIN}. */
-    private int vain;
-    /** So many entries do not wait. From the second vain time on there are some, each time twice as many. */
-    private int unawaited;
+    private final BatchWindow window = new BatchWindow();
 
     private boolean leading;
     /** Whether the stored built-in entities were compared with those of this release since this member leads. */
@@ -94,22 +86,22 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
             Replica replica,
             ReplicatedLog log,
             BoundedWork examination,
-            Duration gathering) {
+            Duration windowTime) {
         super(context);
         this.replica = replica;
         this.log = log;
         this.examination = examination;
-        this.gathering = gathering;
+        this.windowTime = windowTime;
     }
 
     /** @param examination runs the checks that may take long */
     static Behavior<Command> create(Replica replica, ReplicatedLog log, BoundedWork examination) {
-        return create(replica, log, examination, GATHERING);
+        return create(replica, log, examination, WINDOW_TIME);
     }
 
-    /** @param gathering longest time that an entry waits for callers who have just got their answers */
-    static Behavior<Command> create(Replica replica, ReplicatedLog log, BoundedWork examination, Duration gathering) {
-        return Behaviors.setup(context -> new ModelWriterActor(context, replica, log, examination, gathering));
+    /** @param windowTime longest time that an entry waits for callers who have just got their answers */
+    static Behavior<Command> create(Replica replica, ReplicatedLog log, BoundedWork examination, Duration windowTime) {
+        return Behaviors.setup(context -> new ModelWriterActor(context, replica, log, examination, windowTime));
     }
 
     /** Messages of this actor. */
@@ -143,8 +135,8 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
 
     private record TryAgain() implements Command {}
 
-    /** The callers had enough time for their next proposals. The number tells this from earlier times. */
-    record Gathered(int gathering) implements Command {}
+    /** The time of this {@link BatchWindow} is up. */
+    record WindowExpired(int number) implements Command {}
 
     private record Appended(ReplicatedLog.@Nullable Outcome outcome, @Nullable Throwable fault) implements Command {}
 
@@ -162,7 +154,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
                     writeNext();
                     return this;
                 })
-                .onMessage(Gathered.class, this::onGathered)
+                .onMessage(WindowExpired.class, this::onWindowExpired)
                 .onMessage(Stop.class, stop -> Behaviors.stopped())
                 .build();
     }
@@ -249,7 +241,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
         queue.clear();
         if (inFlight != null) {
             ModelException unknown =
-                    new ModelException(Kind.UNWRITABLE, reason.getMessage() + ". " + ReplicatedModel.UNKNOWN_RESULT);
+                    new ModelException(Kind.UNWRITABLE, reason.getMessage() + ". " + UNKNOWN_RESULT);
             inFlight.forEach(written -> refuseBroken(written.submit(), unknown));
             inFlight = null;
         }
@@ -281,7 +273,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
         }
         if (appended.outcome() == ReplicatedLog.Outcome.APPLIED) {
             batch.forEach(written -> known.remove(written.submit().call()));
-            gather(batch.size() + queue.size());
+            window.open(Math.min(batch.size() + queue.size(), MAX_BATCH), queue.size()).ifPresent(this::expireLater);
         } else if (appended.outcome() == ReplicatedLog.Outcome.CONFLICT) {
             // Another entry came first. Decide the batch again, in the same order, by the new state.
             for (int i = batch.size() - 1; i >= 0; i--) {
@@ -299,43 +291,20 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
         }
         writeNext();
         if (inFlight == null
-                && (awaited == 0 || batch.stream().map(Examined::submit).anyMatch(ModelWriterActor::isOfOtherMember))) {
+                && (!window.isOpen() || batch.stream().map(Examined::submit).anyMatch(ModelWriterActor::isOfOtherMember))) {
             log.noEntryFollows();
         }
         return this;
     }
 
-    /**
-     * Lets the next entry wait for {@code callers} proposals. Callers that have just got their answers soon propose again.
-     * With all of them in one entry, there are fewer entries, and each costs all members much more than a proposal. SDKs
-     * that log in do other things next, so an entry seldom waits for them.
-     */
-    private void gather(int callers) {
-        if (callers > 1 && queue.size() < callers) {
-            if (unawaited > 0) {
-                unawaited--;
-                return;
-            }
-            awaited = Math.min(callers, MAX_BATCH);
-            missing = awaited - queue.size();
-            Gathered end = new Gathered(++gatherings);
-            // The scheduler of actors is not exact enough. Without an own executor, Java would start a thread for each
-            // call on two processors.
-            getContext()
-                    .pipeToSelf(
-                            CompletableFuture.runAsync(
-                                    () -> {},
-                                    CompletableFuture.delayedExecutor(
-                                            gathering.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)),
-                            (done, fault) -> end);
-        }
+    private void expireLater(int number) {
+        ActorRef<Command> self = getContext().getSelf();
+        // Pekko's scheduler is not exact enough. On two cores, the common pool would start a thread for each task.
+        CompletableFuture.delayedExecutor(windowTime.toNanos(), TimeUnit.NANOSECONDS, Runnable::run).execute(() -> self.tell(new WindowExpired(number)));
     }
 
-    private Behavior<Command> onGathered(Gathered gathered) {
-        if (awaited > 0 && gathered.gathering() == gatherings) {
-            vain = 2 * (awaited - queue.size()) > missing ? Math.min(vain + 1, MOST_VAIN) : 0;
-            unawaited = vain > 1 ? 1 << vain : 0;
-            awaited = 0;
+    private Behavior<Command> onWindowExpired(WindowExpired expired) {
+        if (window.expire(expired.number(), queue.size())) {
             writeNext();
             if (inFlight == null) {
                 log.noEntryFollows();
@@ -372,9 +341,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
             append(state.index(), "", List.of(ahead.remove()), List.of());
             return;
         }
-        if (!queue.isEmpty() && queue.size() >= awaited) {
-            vain = awaited > 0 ? 0 : vain;
-            awaited = 0;
+        if (!queue.isEmpty() && window.tryClose(queue.size())) {
             writeBatch(state);
         }
     }

@@ -48,8 +48,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicatedModel implements Model, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedModel.class);
-    /** Ends the message about a change that another controller may still make. */
-    static final String UNKNOWN_RESULT = "This change may or may not have been applied";
 
     private static final String WRITER_ACTOR = "ziti-model-writer";
     private static final String MODEL_ACTOR = "ziti-model";
@@ -136,7 +134,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
         this.guard = spawn(ModelGuard.create(List.of(writerActor, modelActor), link::failed), GUARD_ACTOR);
         link.failure()
                 .thenAccept(reason -> failPending(new ModelException(
-                        ModelException.Kind.UNWRITABLE, reason.getMessage() + ". " + UNKNOWN_RESULT)));
+                        ModelException.Kind.UNWRITABLE, reason.getMessage() + ". " + ModelWriterActor.UNKNOWN_RESULT)));
         // A leader that cannot write must not keep leading. The others elect a new one when it is silent.
         link.failure().thenRunAsync(link::close, executor);
     }

@@ -108,9 +108,9 @@ class ModelWriterActorTest {
         public void close() {}
     }
 
-    private ActorRef<ModelWriterActor.Command> leader(Duration gathering) {
+    private ActorRef<ModelWriterActor.Command> leader(Duration windowTime) {
         ActorRef<ModelWriterActor.Command> writer = KIT.spawn(
-                ModelWriterActor.create(replica, log, new BoundedWork(Runnable::run, 1, "checks"), gathering));
+                ModelWriterActor.create(replica, log, new BoundedWork(Runnable::run, 1, "checks"), windowTime));
         writer.tell(new ModelWriterActor.Leading());
         log.commit(log.next());
         return writer;
@@ -170,10 +170,10 @@ class ModelWriterActorTest {
         ActorRef<ModelWriterActor.Command> writer = leader(LONG);
         propose(writer, 0);
         HeldLog.Held entry = log.next();
-        for (int vain = 1; vain <= 2; vain++) {
-            propose(writer, vain);
+        for (int missed = 1; missed <= 2; missed++) {
+            propose(writer, missed);
             log.commit(entry);
-            writer.tell(new ModelWriterActor.Gathered(vain));
+            writer.tell(new ModelWriterActor.WindowExpired(missed));
             entry = log.next();
         }
         propose(writer, 3);
