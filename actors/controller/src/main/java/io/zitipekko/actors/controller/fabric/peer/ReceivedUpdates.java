@@ -33,22 +33,26 @@ final class ReceivedUpdates {
     private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
     private static final Duration FORGET_AFTER = Duration.ofSeconds(10);
 
-    /** What was heard of another controller. */
-    private static final class Heard {
-        long start;
-        long number;
-        boolean complete;
-        /** The part of its answer that comes next. */
-        int nextPart;
-
+    /** Another controller. */
+    private static final class Peer {
+        final SyncProgress sync = new SyncProgress();
+        /** The routers that its present full sync has listed so far. */
         final Set<RouterId> listed = new HashSet<>();
+
         Instant asked = Instant.EPOCH;
         Instant connected;
-        boolean lost;
+        Presence presence = Presence.PRESENT;
 
-        Heard(Instant now) {
+        Peer(Instant now) {
             connected = now;
         }
+    }
+
+    private enum Presence {
+        /** Connected, or only briefly out of reach. */
+        PRESENT,
+        /** Out of reach for so long that its routers are forgotten and its sessions need another owner. */
+        LOST
     }
 
     /** Terminators that were told by a controller whose model was ahead of this one's. */
@@ -61,7 +65,7 @@ final class ReceivedUpdates {
     private final ActorRef<Links.Command> links;
     private final ActorRef<ApiSessionPublisher.Command> apiSessions;
     private final CircuitSharing circuits;
-    private final Map<String, Heard> heard = new HashMap<>();
+    private final Map<String, Peer> peers = new HashMap<>();
     private final Deque<Unchecked> unchecked = new ArrayDeque<>();
     /** Whether a controller is gone, and the routers have not been told yet. */
     private boolean sessionsLackOwner;
@@ -81,64 +85,44 @@ final class ReceivedUpdates {
         this.circuits = circuits;
     }
 
-    private Heard heard(String controller) {
-        return heard.computeIfAbsent(controller, c -> new Heard(state.now()));
+    private Peer peer(String controller) {
+        return peers.computeIfAbsent(controller, c -> new Peer(state.now()));
     }
 
     void reachable(String controller) {
-        Heard from = heard(controller);
-        from.complete = false;
-        ask(controller, from);
+        ask(controller, peer(controller));
     }
 
-    private void ask(String controller, Heard from) {
+    private void ask(String controller, Peer from) {
         from.asked = state.now();
         from.listed.clear();
-        from.nextPart = 0;
-        cluster.tell(controller, new SyncRequest(from.number));
+        cluster.tell(controller, from.sync.request());
     }
 
     void told(String controller, FabricUpdate message) {
-        Heard from = heard(controller);
-        FabricUpdate news = message.numbered(from.nextPart);
+        Peer from = peer(controller);
+        FabricUpdate news = from.sync.numbered(message);
         if (news.whole()) {
-            // The answer is on its way. Another question would double it.
+            // The full sync is on its way. Another request would double it.
             from.asked = state.now();
             if (news.partNumber() == 0) {
-                from.nextPart = 0;
                 from.listed.clear();
             }
-            boolean missed = news.partNumber() != 0 && news.number() != from.number;
-            boolean inOrder = news.partNumber() == from.nextPart && !missed;
-            from.nextPart = inOrder ? from.nextPart + 1 : Integer.MIN_VALUE;
-            apply(controller, news, inOrder && news.last());
-            if (!news.last()) {
-                cluster.tell(controller, new SyncAck(news.partNumber() + 1));
-            } else if (inOrder) {
-                others.onlyOnline(controller, from.listed);
-                from.complete = true;
-                from.nextPart = 0;
-            }
-        } else {
-            if (news.start() != from.start || news.number() != from.number + 1) {
-                from.complete = false;
-                if (message.part() != null) {
-                    // An answer that is arriving may not contain the missing news. Earlier releases, which number no
-                    // parts, send the whole answer at once.
-                    from.nextPart = Integer.MIN_VALUE;
-                }
-            }
-            apply(controller, news, false);
         }
-        from.start = news.start();
-        from.number = news.number();
+        boolean complete = from.sync.received(message);
+        apply(controller, news, complete);
+        if (complete) {
+            others.onlyOnline(controller, from.listed);
+        } else if (news.whole() && !news.last()) {
+            cluster.tell(controller, new SyncAck(news.partNumber() + 1));
+        }
     }
 
     /** @param complete whether the sender has told everything now */
     private void apply(String controller, FabricUpdate news, boolean complete) {
         for (RouterUpdate router : news.online()) {
             others.online(controller, router.toStatus());
-            heard(controller).listed.add(new RouterId(router.id()));
+            peer(controller).listed.add(new RouterId(router.id()));
         }
         news.offline().forEach(id -> others.offline(controller, new RouterId(id)));
         for (FabricUpdate.Quiesced mark : news.quiesced()) {
@@ -194,11 +178,11 @@ final class ReceivedUpdates {
 
     /** Forgets the news of all controllers, because there are no others any more. */
     void forgetAll() {
-        if (!heard.isEmpty()) {
+        if (!peers.isEmpty()) {
             apiSessions.tell(ApiSessionPublisher.OwnerLost.INSTANCE);
         }
-        heard.keySet().forEach(others::lost);
-        heard.clear();
+        peers.keySet().forEach(others::lost);
+        peers.clear();
     }
 
     /**
@@ -210,23 +194,24 @@ final class ReceivedUpdates {
         Set<String> ids = new HashSet<>();
         for (ClusterMember member : members) {
             ids.add(member.id());
-            Heard from = heard(member.id());
+            Peer from = peer(member.id());
             if (member.connected()) {
                 from.connected = now;
-                from.lost = false;
-                complete &= from.complete;
-                if (!from.complete && !from.asked.plus(ASK_AGAIN).isAfter(now)) {
+                from.presence = Presence.PRESENT;
+                boolean synced = from.sync.state() == SyncProgress.State.SYNCED;
+                complete &= synced;
+                if (!synced && !from.asked.plus(ASK_AGAIN).isAfter(now)) {
                     ask(member.id(), from);
                 }
             } else if (from.connected.plus(FORGET_AFTER).isBefore(now)) {
-                from.complete = false;
-                sessionsLackOwner |= !from.lost;
-                from.lost = true;
+                from.sync.invalidate();
+                sessionsLackOwner |= from.presence == Presence.PRESENT;
+                from.presence = Presence.LOST;
                 others.lost(member.id());
                 own.lost(member.id());
             }
         }
-        heard.keySet().removeIf(id -> {
+        peers.keySet().removeIf(id -> {
             if (!ids.contains(id)) {
                 sessionsLackOwner = true;
                 others.lost(id);
