@@ -19,12 +19,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Notices an actor that takes no messages any more, as in an endless loop or a deadlock. Supervision does not, because
  * nothing fails. The controller would look healthy, and would neither open circuits nor end those that lose their right.
- * Counts looks and not time, so that a suspended process is not suspected. For one thread at a time.
+ * Counts checks and not time, so that a suspended process is not suspected. For one thread at a time.
  */
 final class ActorWatchdog {
-    static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    static final Duration INTERVAL = Duration.ofSeconds(5);
     /** Two minutes, which is far more than the longest work of a part. */
-    static final int LOOKS = 24;
+    static final int MAX_MISSED_CHECKS = 24;
 
     private static final Logger LOG = LoggerFactory.getLogger(ActorWatchdog.class);
     private static final Duration NO_LIMIT = Duration.ofDays(1);
@@ -33,7 +33,7 @@ final class ActorWatchdog {
     private static final class Part {
         private final ActorRef<?> actor;
         private CompletableFuture<?> answer = CompletableFuture.completedFuture(null);
-        private int looksInVain;
+        private int missedChecks;
 
         Part(ActorRef<?> actor) {
             this.actor = actor;
@@ -52,22 +52,26 @@ final class ActorWatchdog {
         return stuck;
     }
 
-    /** Call this every {@link #LOOK_EVERY}. */
-    void look() {
+    /** Call this every {@link #INTERVAL}. */
+    void check() {
         for (Part part : parts) {
             if (part.answer.isDone()) {
-                part.looksInVain = 0;
+                part.missedChecks = 0;
                 // Pekko answers this message for each actor, when its turn in the mailbox has come.
                 part.answer = Patterns.ask(Adapter.toClassic(part.actor), new Identify(""), NO_LIMIT)
                         .toCompletableFuture();
-            } else if (++part.looksInVain == LOOKS) {
+            } else if (++part.missedChecks == MAX_MISSED_CHECKS) {
                 String name = part.actor.path().name();
+                String threads = busyThreads();
+                if (threads.isEmpty() && !stuck.isDone()) {
+                    LOG.warn("watchdog: found no thread inside Pekko's ActorCell, so the thread dump is empty");
+                }
                 LOG.error(
                         "watchdog: actor '{}' unresponsive for {} s; the controller must restart. Please"
                                 + " report this bug with the following thread dump:{}",
                         name,
-                        LOOK_EVERY.multipliedBy(LOOKS).toSeconds(),
-                        busyThreads());
+                        INTERVAL.multipliedBy(MAX_MISSED_CHECKS).toSeconds(),
+                        threads);
                 stuck.complete(name);
             }
         }

@@ -185,9 +185,9 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                 .getSystem()
                 .scheduler()
                 .scheduleWithFixedDelay(
-                        ActorWatchdog.LOOK_EVERY,
-                        ActorWatchdog.LOOK_EVERY,
-                        watch::look,
+                        ActorWatchdog.INTERVAL,
+                        ActorWatchdog.INTERVAL,
+                        watch::check,
                         ExecutionContext.fromExecutor(Runnable::run));
         return watch.stuck();
     }

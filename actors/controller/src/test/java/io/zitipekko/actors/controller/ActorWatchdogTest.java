@@ -31,7 +31,7 @@ class ActorWatchdogTest {
     void aPartThatTakesNoMessagesIsNamedWithItsThread() {
         block();
 
-        look(ActorWatchdog.LOOKS + 1);
+        check(ActorWatchdog.MAX_MISSED_CHECKS + 1);
 
         assertThat(watch.stuck()).isCompletedWithValue("circuits");
         assertThat(ActorWatchdog.busyThreads()).contains(ActorWatchdogTest.class.getName());
@@ -41,7 +41,7 @@ class ActorWatchdogTest {
     void aPartThatIsSlowAgainAndAgainIsNotStuck() {
         for (int i = 0; i < 3; i++) {
             block();
-            look(ActorWatchdog.LOOKS);
+            check(ActorWatchdog.MAX_MISSED_CHECKS);
             release.complete(null);
         }
 
@@ -60,9 +60,9 @@ class ActorWatchdogTest {
         began.join();
     }
 
-    private void look(int times) {
+    private void check(int times) {
         for (int i = 0; i < times; i++) {
-            watch.look();
+            watch.check();
         }
     }
 }

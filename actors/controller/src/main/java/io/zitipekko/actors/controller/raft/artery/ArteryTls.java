@@ -34,12 +34,14 @@ public final class ArteryTls implements SSLEngineProvider {
     private final ControllersOnly trust;
     private final SilentControllers silent;
     private final UnprovedPeers unproved;
+    private final HandshakeLimit handshakeLimit;
 
-    private ArteryTls(SSLContext context, ControllersOnly trust, SilentControllers silent, UnprovedPeers unproved) {
+    private ArteryTls(SSLContext context, ControllersOnly trust, SilentControllers silent, UnprovedPeers unproved, HandshakeLimit handshakeLimit) {
         this.context = context;
         this.trust = trust;
         this.silent = silent;
         this.unproved = unproved;
+        this.handshakeLimit = handshakeLimit;
     }
 
     /**
@@ -50,7 +52,7 @@ public final class ArteryTls implements SSLEngineProvider {
      */
     public static ArteryTls of(
             Supplier<Identity> identity, String trustDomain, RemovedMembers former, SilentControllers silent) {
-        return of(identity, trustDomain, former, silent, new UnprovedPeers());
+        return of(identity, trustDomain, former, silent, new UnprovedPeers(), new HandshakeLimit(HandshakeLimit.DEFAULT));
     }
 
     static ArteryTls of(
@@ -58,14 +60,14 @@ public final class ArteryTls implements SSLEngineProvider {
             String trustDomain,
             RemovedMembers former,
             SilentControllers silent,
-            UnprovedPeers unproved) {
+            UnprovedPeers unproved, HandshakeLimit handshakeLimit) {
         Objects.requireNonNull(identity, "identity");
         Objects.requireNonNull(trustDomain, "trustDomain");
         ControllersOnly trust = new ControllersOnly(identity, trustDomain, former);
         try {
             SSLContext context = SSLContext.getInstance(PROTOCOL);
             context.init(new KeyManager[] {new OwnKey(identity)}, new TrustManager[] {trust}, null);
-            return new ArteryTls(context, trust, silent, unproved);
+            return new ArteryTls(context, trust, silent, unproved, handshakeLimit);
         } catch (GeneralSecurityException e) {
             throw new AssertionError("every JDK has " + PROTOCOL, e);
         }
@@ -88,7 +90,7 @@ public final class ArteryTls implements SSLEngineProvider {
     public SSLEngine createClientSSLEngine(String hostname, int port) {
         WatchedEngine engine = engine(hostname, port);
         engine.setUseClientMode(true);
-        HandshakeLimit.start(engine::isUnproved);
+        handshakeLimit.start(engine::isUnproved);
         return engine;
     }
 

@@ -1,5 +1,9 @@
 package io.zitipekko.actors.controller.raft.artery;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import io.zitipekko.transport.retry.LogOnce;
+import org.apache.pekko.actor.ActorCell;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
@@ -20,35 +24,42 @@ import scala.jdk.javaapi.CollectionConverters;
  * constructor, and can be found at that moment.
  */
 final class HandshakeLimit {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    static final Duration DEFAULT = Duration.ofSeconds(20);
 
-    private HandshakeLimit() {}
+    private static final Logger LOG = LoggerFactory.getLogger(HandshakeLimit.class);
+
+    private final Duration limit;
+    private final LogOnce missing = new LogOnce();
+
+    HandshakeLimit(Duration limit) {
+        this.limit = limit;
+    }
 
     /**
-     * Call it while Pekko asks for the connection's engine. Does nothing for other callers.
+     * Call it while Pekko asks for the connection's engine. Logs a warning if it finds no TLS actor.
      *
      * @param unfinished whether the handshake is still under way; any thread calls it
      */
-    static void start(BooleanSupplier unfinished) {
+    void start(BooleanSupplier unfinished) {
         CollectionConverters.asJava(ActorCell$.MODULE$.contextStack().get()).stream()
                 .filter(Objects::nonNull)
                 .filter(actor -> actor.props().actorClass() == TLSActor.class)
                 .findFirst()
-                .ifPresent(actor -> start(actor, unfinished));
+                .ifPresentOrElse(actor -> start(actor, unfinished), () -> missing.log(LOG::warn, "Pekko's TLS actor not found: handshakes with other controllers have no" + " timeout, so a hung one can block a connection until restart." + " Please report this bug"));
     }
 
-    private static void start(ActorContext actor, BooleanSupplier unfinished) {
+    private void start(ActorContext actor, BooleanSupplier unfinished) {
         ActorRef connection = actor.self();
-        Runnable look = () -> {
+        Runnable check = () -> {
             if (unfinished.getAsBoolean()) {
                 // As if the socket had failed. If the actor only stopped, its stream would not notice.
                 connection.tell(
                         new FanIn.OnError(
                                 TLSActor.TransportIn(),
-                                new TimeoutException("no TLS handshake within " + LIMIT.toSeconds() + " s")),
+                                new TimeoutException("no TLS handshake within " + limit.toSeconds() + " s")),
                         ActorRef.noSender());
             }
         };
-        actor.system().scheduler().scheduleOnce(LIMIT, look, actor.system().dispatcher());
+        actor.system().scheduler().scheduleOnce(limit, check, actor.system().dispatcher());
     }
 }

@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.raft.artery;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import io.zitipekko.transport.retry.LogOnce;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,14 +22,16 @@ public final class SilentControllers implements Extension {
     /** Time without a beat after which connections to a controller are given up, and the shortest life of a new one. */
     public static final Duration LIMIT = Duration.ofSeconds(10);
 
+    private static final Logger LOG = LoggerFactory.getLogger(SilentControllers.class);
     private static final Id ID = new Id();
 
     private final Map<String, Other> others = new ConcurrentHashMap<>();
+    private final LogOnce unwatched = new LogOnce();
 
     /** Another controller. The times are values of {@link System#nanoTime}. */
     static final class Other {
         /** The last time at which data came from it. A beat can wait behind a large message on a slow line. */
-        private volatile long heardAt = System.nanoTime() - LIMIT.toNanos();
+        private volatile @Nullable Long heardAt;
 
         private volatile @Nullable Long silentAt;
 
@@ -41,7 +46,8 @@ public final class SilentControllers implements Extension {
         }
 
         private boolean isSilent() {
-            return System.nanoTime() - heardAt >= LIMIT.toNanos();
+            Long last = heardAt;
+            return last == null || System.nanoTime() - last >= LIMIT.toNanos();
         }
 
         private synchronized void giveUp() {
@@ -81,6 +87,18 @@ public final class SilentControllers implements Extension {
     /** Notes that a controller gets no data from this one. Each direction has connections of its own. */
     public void unheardBy(String controller) {
         other(controller).giveUp();
+    }
+
+    /** Call this when a beat has arrived. Warns if it has bypassed {@link WatchedEngine}, which all this relies on. */
+    public void beatFrom(String controller) {
+        if (!isWatched(controller) && unwatched.isDue()) {
+            LOG.warn("traffic from controller '{}' bypasses the TLS engine hook: connections to silent or removed" + " controllers will stay open. Please report this bug", controller);
+        }
+    }
+
+    /** Whether a {@link WatchedEngine} has seen data from the controller. */
+    boolean isWatched(String controller) {
+        return other(controller).heardAt != null;
     }
 
     Other other(String controller) {

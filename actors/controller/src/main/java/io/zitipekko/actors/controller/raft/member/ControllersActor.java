@@ -133,6 +133,7 @@ public final class ControllersActor extends AbstractBehavior<ControllersActor.Co
             return this;
         }
         OtherController other = cluster.other(beat.from());
+        cluster.beatFrom(other);
         cluster.moved(beat.from(), beat.address());
         cluster.introduced(beat.others());
         if (beat.unheard()) {

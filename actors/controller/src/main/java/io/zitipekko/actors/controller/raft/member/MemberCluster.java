@@ -316,6 +316,11 @@ public final class MemberCluster implements ControllerCluster, AutoCloseable {
         silent.unheardBy(other.nodeId());
     }
 
+    /** Notes a beat of a member. */
+    void beatFrom(OtherController other) {
+        silent.beatFrom(other.nodeId());
+    }
+
     /** Notes a beat of a controller, which need not be in this one's list of members. */
     void heard(ControllersActor.Beat beat) {
         readmission.heard(beat.address(), beat.applied().index());

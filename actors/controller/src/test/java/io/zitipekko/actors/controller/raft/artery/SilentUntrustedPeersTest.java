@@ -44,7 +44,7 @@ class SilentUntrustedPeersTest {
                 MemberIdentities.TRUST_DOMAIN,
                 new RemovedMembers(),
                 new SilentControllers(),
-                new UnprovedPeers(2));
+                new UnprovedPeers(2), new HandshakeLimit(HandshakeLimit.DEFAULT));
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 "ziti",

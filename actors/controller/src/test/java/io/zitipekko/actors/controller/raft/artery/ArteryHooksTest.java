@@ -1,0 +1,102 @@
+package io.zitipekko.actors.controller.raft.artery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.zitipekko.transport.tls.UnprovedPeers;
+import org.junit.jupiter.api.Test;
+import io.zitipekko.transport.identity.SpiffeId;
+import java.net.Socket;
+import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
+import io.zitipekko.actors.controller.cluster.RemovedMembers;
+import io.zitipekko.actors.fleet.MemberIdentities;
+import java.util.List;
+import java.net.InetAddress;
+import io.zitipekko.transport.identity.Identity;
+import java.io.IOException;
+import java.time.Duration;
+import com.typesafe.config.ConfigFactory;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import java.util.ArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
+import org.apache.pekko.actor.typed.ActorSystem;
+import java.net.ServerSocket;
+import java.net.SocketException;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.pattern.Patterns;
+
+/** These hooks rely on how Pekko uses its TLS engines. If a new version of Pekko changes that, these tests fail. */
+class ArteryHooksTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final List<ActorSystem<Void>> systems = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        systems.forEach(ActorSystem::terminate);
+        systems.forEach(ActorTestKit::shutdown);
+    }
+
+    private ActorSystem<Void> start(String name, SilentControllers silent, Duration handshakeLimit) {
+        Identity identity = MemberIdentities.identity(SpiffeId.controller(MemberIdentities.TRUST_DOMAIN, name));
+        ArteryTls tls = ArteryTls.of(() -> identity, MemberIdentities.TRUST_DOMAIN, new RemovedMembers(), silent, new UnprovedPeers(), new HandshakeLimit(handshakeLimit));
+        ActorSystem<Void> system = ActorSystem.create(
+                Behaviors.empty(),
+                "ziti",
+                ActorSystemSetup.create(
+                        BootstrapSetup.create(ConfigFactory.parseString("""
+                                        pekko.actor.provider = remote
+                                        pekko.remote.artery.transport = tls-tcp
+                                        pekko.remote.artery.advanced.shutdown-flush-timeout = 10ms
+                                        # None of Pekko's own timeouts may close a connection here.
+                                        pekko.remote.artery.advanced.handshake-timeout = 10m
+                                        """)
+                                .withFallback(ConfigFactory.load("ziti-controller"))),
+                        SSLEngineProviderSetup.create(any -> tls)));
+        systems.add(system);
+        return system;
+    }
+
+    private static CompletableFuture<Object> ask(ActorSystem<Void> from, int port) {
+        return Patterns.ask(from.classicSystem().actorSelection("pekko://ziti@127.0.0.1:" + port + "/user"), new Identify(""), PATIENCE).toCompletableFuture();
+    }
+
+    @Test
+    void aConnectionWhoseHandshakeGetsNoAnswerIsClosed() throws IOException {
+        try (ServerSocket hung = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"))) {
+            hung.setSoTimeout((int) PATIENCE.toMillis());
+            var unused = ask(start("n1", new SilentControllers(), Duration.ofMillis(300)), hung.getLocalPort());
+
+            try (Socket connection = hung.accept()) {
+                connection.setSoTimeout((int) PATIENCE.toMillis());
+                assertThatCode(() -> readUntilClosed(connection)).doesNotThrowAnyException();
+            }
+        }
+    }
+
+    private static void readUntilClosed(Socket connection) throws IOException {
+        try {
+            connection.getInputStream().readAllBytes();
+        } catch (SocketException reset) {
+            // A reset closes it, too. A timeout is no SocketException.
+        }
+    }
+
+    @Test
+    void arterysTrafficPassesThroughTheWatchedEngines() {
+        SilentControllers atFirst = new SilentControllers();
+        SilentControllers atSecond = new SilentControllers();
+        ActorSystem<Void> first = start("n1", atFirst, PATIENCE);
+        int port = start("n2", atSecond, PATIENCE).address().getPort().orElseThrow();
+        assertThat(atSecond.isWatched("n1")).isFalse();
+
+        ask(first, port).join();
+
+        assertThat(atSecond.isWatched("n1")).as("the request").isTrue();
+        assertThat(atFirst.isWatched("n2")).as("the answer, on a connection of its own").isTrue();
+    }
+}
