@@ -168,7 +168,7 @@ public final class ControllerMetrics implements AutoCloseable {
         } else if (event instanceof AuthenticationEvent login) {
             logins(login.method(), login.eventType()).increment();
         } else if (event instanceof AccessRefused refused) {
-            refusals(refused.door()).increment();
+            refusals(refused.kind()).increment();
         } else if (event instanceof MetricsEvent report) {
             reports.put(report.routerId(), withoutManyLinks(report));
         } else if (event instanceof RouterEvent router && router.eventType().equals("router-offline")) {

@@ -475,7 +475,7 @@ class ClientApiTest {
                 .extracting(AccessRefused::object)
                 .containsExactly("DIAL service nope", "DIAL service hosted-only");
         assertThat(told).allSatisfy(event -> {
-            assertThat(event.door()).isEqualTo(AccessRefused.RequestKind.SERVICE);
+            assertThat(event.kind()).isEqualTo(AccessRefused.RequestKind.SERVICE);
             assertThat(event.subject()).startsWith("identity ");
             assertThat(event.from()).startsWith("127.0.0.1:");
         });

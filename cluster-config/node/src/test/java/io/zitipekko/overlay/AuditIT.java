@@ -141,8 +141,8 @@ final class AuditIT {
         Enrollment.withOneTimeToken(jwt);
         assertThatThrownBy(() -> Enrollment.withOneTimeToken(jwt)).isInstanceOf(RuntimeException.class);
 
-        AccessRefused call = awaited(AccessRefused.class, e -> e.door() == AccessRefused.RequestKind.API);
-        AccessRefused enrollment = awaited(AccessRefused.class, e -> e.door() == AccessRefused.RequestKind.ENROLLMENT);
+        AccessRefused call = awaited(AccessRefused.class, e -> e.kind() == AccessRefused.RequestKind.API);
+        AccessRefused enrollment = awaited(AccessRefused.class, e -> e.kind() == AccessRefused.RequestKind.ENROLLMENT);
         assertThat(call.object()).isEqualTo("GET /edge/management/v1/identities");
         assertThat(call.reason()).isEqualTo("no such session");
         assertThat(enrollment.object())
@@ -163,11 +163,11 @@ final class AuditIT {
 
         AccessRefused alpn = awaited(
                 AccessRefused.class,
-                e -> e.door() == AccessRefused.RequestKind.CONNECTION
+                e -> e.kind() == AccessRefused.RequestKind.CONNECTION
                         && e.reason().contains("nonsense"));
         AccessRefused control = awaited(
                 AccessRefused.class,
-                e -> e.door() == AccessRefused.RequestKind.CONNECTION
+                e -> e.kind() == AccessRefused.RequestKind.CONNECTION
                         && !e.reason().contains("ALPN"));
         assertThat(List.of(alpn, control)).allSatisfy(e -> {
             assertThat(e.from()).startsWith("127.0.0.1:");

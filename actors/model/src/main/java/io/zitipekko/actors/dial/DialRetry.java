@@ -1,7 +1,8 @@
 package io.zitipekko.actors.dial;
 
-import java.util.Optional;
 import java.time.Duration;
+import java.util.Optional;
+
 /**
  * The reasons to retry a dial, with the time for which each may delay it. Every limit counts from the dial's arrival at
  * the node, so limits never add up: whatever mix of reasons a dial meets, its retries stop at {@link #DEADLINE}. That is

@@ -348,7 +348,7 @@ class ApiServerTest {
         }
 
         assertThat(told).hasSize(2).allSatisfy(event -> {
-            assertThat(event.door()).isEqualTo(AccessRefused.RequestKind.API);
+            assertThat(event.kind()).isEqualTo(AccessRefused.RequestKind.API);
             assertThat(event.from()).startsWith("127.0.0.1:");
             assertThat(event.object()).isEqualTo("GET /edge/management/v1/identities");
         });

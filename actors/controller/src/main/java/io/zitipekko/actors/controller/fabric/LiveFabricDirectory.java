@@ -133,7 +133,7 @@ final class LiveFabricDirectory implements FabricDirectory {
     @Override
     public List<CircuitStatus> circuits() {
         Map<CircuitId, CircuitStatus> all = new HashMap<>();
-        state.others().circuits().all().forEach(news -> all.put(news.circuitId(), news.toStatus()));
+        state.others().circuits().all().forEach(update -> all.put(update.circuitId(), update.toStatus()));
         state.circuits().open().forEach(status -> all.put(status.id(), status));
         return all.values().stream()
                 .sorted(Comparator.comparing(c -> c.id().value()))

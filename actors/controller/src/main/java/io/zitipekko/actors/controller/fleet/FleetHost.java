@@ -52,8 +52,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(FleetHost.class);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
-    private static final int LOOKS_FOR_NEWS = 3;
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final int TICKS_PER_UPDATE = 3;
     private static final long HEARD_NANOS = Duration.ofSeconds(12).toNanos();
     /** Time to hear of the others before the first cluster is formed, and for a new member to be seen by them. */
     private static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -63,15 +63,15 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
     /** Messages of this actor. */
     public sealed interface Command {}
 
-    private record Look() implements Command {}
+    private record Tick() implements Command {}
 
-    private record Heard(String controller, FleetUpdate news) implements Command {}
+    private record Heard(String controller, FleetUpdate update) implements Command {}
 
     private record Started(@Nullable ActorSystem<?> system, @Nullable Throwable failure) implements Command {}
 
     private record Ended(ActorSystem<?> system) implements Command {}
 
-    private record Other(String id, FleetUpdate news, long atNanos) {}
+    private record Other(String id, FleetUpdate update, long atNanos) {}
 
     private final FleetSettings settings;
     private final ControllerSettings controller;
@@ -87,7 +87,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
     private boolean joining;
     private long memberSince;
     private long apartSince;
-    private int looks;
+    private int ticks;
 
     private FleetHost(
             ActorContext<Command> context,
@@ -106,10 +106,10 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
         this.control = control;
         this.invitation = invitation;
         ActorRef<Command> self = context.getSelf();
-        controllers.receive(FleetUpdate.class, (from, news) -> self.tell(new Heard(from, news)));
+        controllers.receive(FleetUpdate.class, (from, update) -> self.tell(new Heard(from, update)));
         CoordinatedShutdown.get(Adapter.toClassic(context.getSystem()))
                 .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "leave-fleet", this::leave);
-        timers.startTimerWithFixedDelay(new Look(), Duration.ZERO, LOOK_EVERY);
+        timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, TICK);
     }
 
     /**
@@ -132,9 +132,9 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(Look.class, m -> onLook())
+                .onMessage(Tick.class, m -> onTick())
                 .onMessage(Heard.class, m -> {
-                    others.put(m.controller(), new Other(m.controller(), m.news(), System.nanoTime()));
+                    others.put(m.controller(), new Other(m.controller(), m.update(), System.nanoTime()));
                     return this;
                 })
                 .onMessage(Started.class, this::onStarted)
@@ -147,7 +147,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
         return life.end();
     }
 
-    private Behavior<Command> onLook() {
+    private Behavior<Command> onTick() {
         ActorSystem<?> now = life.system();
         if (life.isOver()) {
             return this;
@@ -164,7 +164,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
             invitation.at(settings, now);
             LOG.info("this controller is a member of the fleet's cluster at {}", own());
         }
-        if (looks++ % LOOKS_FOR_NEWS == 0) {
+        if (ticks++ % TICKS_PER_UPDATE == 0) {
             controllers.tellOthers(new FleetUpdate(own(), memberSince));
         }
         if (member) {
@@ -238,7 +238,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
         apartSince = 0;
         ActorRef<Command> self = getContext().getSelf();
         FleetSystem.whenEnded(started).thenRun(() -> self.tell(new Ended(started)));
-        return onLook();
+        return onTick();
     }
 
     private Behavior<Command> onEnded(Ended m) {
@@ -255,8 +255,8 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
 
     /** The controller that is a member for the longest time. */
     private Optional<Other> oldest() {
-        return heard().filter(other -> other.news().memberSince() > 0)
-                .min(Comparator.<Other>comparingLong(other -> other.news().memberSince())
+        return heard().filter(other -> other.update().memberSince() > 0)
+                .min(Comparator.<Other>comparingLong(other -> other.update().memberSince())
                         .thenComparing(Other::id));
     }
 
@@ -266,7 +266,7 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
             joining = true;
             cluster.manager()
                     .tell(new JoinSeedNodes(
-                            List.of(FleetSystem.address(home.get().news().address()))));
+                            List.of(FleetSystem.address(home.get().update().address()))));
         } else if (mayForm()) {
             joining = true;
             cluster.manager().tell(Join.create(cluster.selfMember().address()));
@@ -284,11 +284,11 @@ public final class FleetHost extends AbstractBehavior<FleetHost.Command> {
 
     /** After a partition there may be two clusters. The members of the younger one leave it and join the older one. */
     private void stayTogether(ActorSystem<?> now, Cluster cluster) {
-        Optional<Other> home = oldest().filter(other -> other.news().memberSince() < memberSince
-                        || (other.news().memberSince() == memberSince
+        Optional<Other> home = oldest().filter(other -> other.update().memberSince() < memberSince
+                        || (other.update().memberSince() == memberSince
                                 && other.id().compareTo(controllers.self()) < 0))
                 .filter(other ->
-                        !contains(cluster, FleetSystem.address(other.news().address())));
+                        !contains(cluster, FleetSystem.address(other.update().address())));
         if (home.isEmpty()) {
             apartSince = 0;
         } else if (apartSince == 0) {

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.raft;
 
-import org.jspecify.annotations.Nullable;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the next Raft entry waits for more proposals. Callers that have just got their answers often propose

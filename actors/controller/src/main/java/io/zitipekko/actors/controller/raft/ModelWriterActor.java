@@ -240,8 +240,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
         queue.forEach(waiting -> refuseBroken(waiting.submit(), reason));
         queue.clear();
         if (inFlight != null) {
-            ModelException unknown =
-                    new ModelException(Kind.UNWRITABLE, reason.getMessage() + ". " + UNKNOWN_RESULT);
+            ModelException unknown = new ModelException(Kind.UNWRITABLE, reason.getMessage() + ". " + UNKNOWN_RESULT);
             inFlight.forEach(written -> refuseBroken(written.submit(), unknown));
             inFlight = null;
         }
@@ -273,7 +272,8 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
         }
         if (appended.outcome() == ReplicatedLog.Outcome.APPLIED) {
             batch.forEach(written -> known.remove(written.submit().call()));
-            window.open(Math.min(batch.size() + queue.size(), MAX_BATCH), queue.size()).ifPresent(this::expireLater);
+            window.open(Math.min(batch.size() + queue.size(), MAX_BATCH), queue.size())
+                    .ifPresent(this::expireLater);
         } else if (appended.outcome() == ReplicatedLog.Outcome.CONFLICT) {
             // Another entry came first. Decide the batch again, in the same order, by the new state.
             for (int i = batch.size() - 1; i >= 0; i--) {
@@ -291,7 +291,8 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
         }
         writeNext();
         if (inFlight == null
-                && (!window.isOpen() || batch.stream().map(Examined::submit).anyMatch(ModelWriterActor::isOfOtherMember))) {
+                && (!window.isOpen()
+                        || batch.stream().map(Examined::submit).anyMatch(ModelWriterActor::isOfOtherMember))) {
             log.noEntryFollows();
         }
         return this;
@@ -300,7 +301,8 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
     private void expireLater(int number) {
         ActorRef<Command> self = getContext().getSelf();
         // Pekko's scheduler is not exact enough. On two cores, the common pool would start a thread for each task.
-        CompletableFuture.delayedExecutor(windowTime.toNanos(), TimeUnit.NANOSECONDS, Runnable::run).execute(() -> self.tell(new WindowExpired(number)));
+        CompletableFuture.delayedExecutor(windowTime.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(() -> self.tell(new WindowExpired(number)));
     }
 
     private Behavior<Command> onWindowExpired(WindowExpired expired) {

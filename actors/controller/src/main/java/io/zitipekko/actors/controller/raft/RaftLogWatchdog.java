@@ -70,8 +70,8 @@ final class RaftLogWatchdog implements AutoCloseable {
     void start(ActorSystem<?> system, ExecutionContext disk) {
         // A look at the space of a disk that hangs may hang, too.
         timers = List.of(
-                system.scheduler().scheduleWithFixedDelay(EVERY, EVERY, this::lookAtSpace, disk),
-                system.scheduler().scheduleWithFixedDelay(EVERY, EVERY, this::lookAtEntries, disk));
+                system.scheduler().scheduleWithFixedDelay(EVERY, EVERY, this::checkSpace, disk),
+                system.scheduler().scheduleWithFixedDelay(EVERY, EVERY, this::checkEntries, disk));
     }
 
     /** Completes with the reason when the log has failed and the controller should start anew. */
@@ -79,7 +79,7 @@ final class RaftLogWatchdog implements AutoCloseable {
         return newStart;
     }
 
-    void lookAtEntries() {
+    void checkEntries() {
         // The log of a removed controller stops, too. That reason arrives before the next look, and is the one to show.
         if (stopped) {
             link.failed(new RaftLogException("the Raft log stopped after an error: see the preceding log lines, then"
@@ -98,7 +98,7 @@ final class RaftLogWatchdog implements AutoCloseable {
         hung = hangs;
     }
 
-    void lookAtSpace() {
+    void checkSpace() {
         if (gone) {
             return;
         }

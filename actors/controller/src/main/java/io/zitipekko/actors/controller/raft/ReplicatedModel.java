@@ -128,9 +128,11 @@ public final class ReplicatedModel implements Model, AutoCloseable {
                         question,
                         ownPart));
         this.watch = new RaftLogWatchdog(
-                link, settings, () -> members.ifPresent(MemberCluster::resign), peers::calledInVain, () -> members.map(
-                                MemberCluster::before)
-                        .orElse(0));
+                link,
+                settings,
+                () -> members.ifPresent(MemberCluster::resign),
+                peers::lastRejectedAppend,
+                () -> members.map(MemberCluster::before).orElse(0));
         this.guard = spawn(ModelGuard.create(List.of(writerActor, modelActor), link::failed), GUARD_ACTOR);
         link.failure()
                 .thenAccept(reason -> failPending(new ModelException(

@@ -2,9 +2,9 @@ package io.zitipekko.actors.controller.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import java.util.stream.IntStream;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class BatchWindowTest {
     private final BatchWindow window = new BatchWindow();

@@ -89,11 +89,11 @@ class RaftLogWatchdogTest {
 
         for (long entry = 1; entry <= 3; entry++) {
             log.unstored = OptionalLong.of(entry);
-            watch.lookAtEntries();
+            watch.checkEntries();
         }
         assertThat(resigned).as("the disk is slow, but stores").hasValue(0);
 
-        watch.lookAtEntries();
+        watch.checkEntries();
         assertThat(resigned).hasValue(1);
     }
 
@@ -105,11 +105,11 @@ class RaftLogWatchdogTest {
                 new RaftLogWatchdog(link, RaftSettings.joining(folder, "n1"), () -> {}, OptionalLong::empty, () -> 0);
         Path log = Files.createDirectory(folder.resolve("raft"));
 
-        watch.lookAtSpace();
+        watch.checkSpace();
         assertThat(link.failure()).isNotCompleted();
 
         Files.delete(log);
-        watch.lookAtSpace();
+        watch.checkSpace();
         assertThat(link.failure()).isCompletedWithValueMatching(failure -> String.valueOf(failure.getMessage())
                 .contains("was deleted or moved"));
         assertThat(watch.newStart()).isNotCompleted();
@@ -131,17 +131,17 @@ class RaftLogWatchdogTest {
             link.log(RatisLog.start(settings, store, peers, new RemovedMembers(), replica, noSnapshots, link));
             RaftLogWatchdog watch = new RaftLogWatchdog(link, settings, () -> {}, OptionalLong::empty, () -> 0);
             await().until(() -> link.caughtUp().toCompletableFuture().join());
-            watch.lookAtEntries();
-            watch.lookAtEntries();
+            watch.checkEntries();
+            watch.checkEntries();
             assertThat(link.failure()).isNotCompleted();
 
             for (int i = 0; i < 40; i++) {
                 link.append(LogEntry.encode(0, "", List.of()));
             }
             await().until(link::stopped);
-            watch.lookAtEntries();
+            watch.checkEntries();
             assertThat(link.failure()).as("a removal has time to be reported").isNotCompleted();
-            watch.lookAtEntries();
+            watch.checkEntries();
 
             assertThat(link.failure()).isCompletedWithValueMatching(failure -> String.valueOf(failure.getMessage())
                     .contains("the Raft log stopped after an error"));

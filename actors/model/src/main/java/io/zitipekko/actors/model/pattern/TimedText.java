@@ -7,7 +7,7 @@ import java.time.Duration;
  * match that takes too long.
  */
 public final class TimedText implements CharSequence {
-    private static final int READS_BETWEEN_LOOKS = 1024;
+    private static final int READS_PER_CHECK = 1024;
 
     private final String text;
     private final Duration time;
@@ -22,7 +22,7 @@ public final class TimedText implements CharSequence {
 
     @Override
     public char charAt(int index) {
-        if (++reads % READS_BETWEEN_LOOKS == 0 && System.nanoTime() - end >= 0) {
+        if (++reads % READS_PER_CHECK == 0 && System.nanoTime() - end >= 0) {
             throw new TooSlowException("pattern took more than " + time.toMillis() + " ms to match a string of "
                     + text.length() + " characters");
         }

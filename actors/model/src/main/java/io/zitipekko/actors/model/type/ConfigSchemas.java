@@ -108,14 +108,14 @@ final class ConfigSchemas {
      * there.
      */
     private static final class TimedSteps extends ExecutionContext {
-        private static final int STEPS_BETWEEN_LOOKS = 256;
+        private static final int STEPS_PER_CHECK = 256;
 
         private final long end = System.nanoTime() + TIME.toNanos();
         private int steps;
 
         @Override
         public ExecutionConfig getExecutionConfig() {
-            if (++steps % STEPS_BETWEEN_LOOKS == 0 && System.nanoTime() - end >= 0) {
+            if (++steps % STEPS_PER_CHECK == 0 && System.nanoTime() - end >= 0) {
                 throw new TooSlowException(
                         "validating it against its type's schema takes more than " + TIME.toSeconds() + " s");
             }

@@ -1,8 +1,7 @@
 package io.zitipekko.actors.router.edge;
 
-import java.time.Duration;
-import io.zitipekko.actors.dial.DialRetry;
 import io.opentelemetry.api.trace.SpanKind;
+import io.zitipekko.actors.dial.DialRetry;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
@@ -43,6 +42,7 @@ import io.zitipekko.transport.trace.TraceHeader;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.XgressAddress;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -62,8 +62,6 @@ final class DialHandler {
     private static final Logger LOG = LoggerFactory.getLogger(DialHandler.class);
     /** Maximum length of a Connect's body. Longer ones are not read. */
     private static final int MAX_TOKEN = 16 * 1024;
-
-    
 
     /** The service in a ConnectV2 is given by name. Otherwise it is an id. */
     private static final int BY_NAME = 1;
@@ -209,23 +207,25 @@ final class DialHandler {
      * If the controller disconnects meanwhile, another one may know the session, too. The last one may be back in a
      * moment.
      */
-    private CompletionStage<Message> ask(
-            Dial dial, ControllerPreference preference, Message circuitRequest) {
+    private CompletionStage<Message> ask(Dial dial, ControllerPreference preference, Message circuitRequest) {
         EdgeParts parts = services.parts();
         return parts.controllers()
                 .request(preference, Lane.HIGH, circuitRequest, parts.circuitTimeout(), late -> parts.executor()
                         .execute(() -> removeUnused(dial, late)))
                 .exceptionallyCompose(failure -> {
                     Throwable cause = Cause.of(failure);
-                    Optional<Duration> delay = cause instanceof ChannelClosedException || cause instanceof NoControllerException
+                    Optional<Duration> delay = cause instanceof ChannelClosedException
+                                    || cause instanceof NoControllerException
                             ? DialRetry.NO_CONTROLLER.delay(Duration.ofNanos(System.nanoTime() - dial.arrivedNanos))
                             : Optional.empty();
                     if (delay.isEmpty()) {
                         return CompletableFuture.failedFuture(failure);
                     }
                     // On the timer's own thread, because on two cores the common pool starts a thread for each task.
-                    Executor later = CompletableFuture.delayedExecutor(delay.get().toNanos(), TimeUnit.NANOSECONDS, Runnable::run);
-                    return CompletableFuture.supplyAsync(() -> ask(dial, ControllerPreference.MOST_RESPONSIVE, circuitRequest), later)
+                    Executor later = CompletableFuture.delayedExecutor(
+                            delay.get().toNanos(), TimeUnit.NANOSECONDS, Runnable::run);
+                    return CompletableFuture.supplyAsync(
+                                    () -> ask(dial, ControllerPreference.MOST_RESPONSIVE, circuitRequest), later)
                             .thenCompose(Function.identity());
                 });
     }

@@ -7,13 +7,13 @@ import java.time.Instant;
  * An audit record: someone requested access to a resource without permission. Refused log-ins are
  * {@link AuthenticationEvent}s.
  *
- * @param door kind of the request
+ * @param kind what was requested
  * @param subject the caller, as far as proved, e.g. {@code identity i1} or {@code router r1}
  * @param from the peer's address, {@code host:port}; empty when it is unknown here
  * @param object the requested resource
  * @param reason reason of the refusal, without secrets
  */
-public record AccessRefused(Instant at, RequestKind door, String subject, String from, String object, String reason)
+public record AccessRefused(Instant at, RequestKind kind, String subject, String from, String object, String reason)
         implements Event {
     /** The kinds of requests. */
     public enum RequestKind {
@@ -40,6 +40,6 @@ public record AccessRefused(Instant at, RequestKind door, String subject, String
 
     @Override
     public String eventType() {
-        return door.name().toLowerCase(java.util.Locale.ROOT);
+        return kind.name().toLowerCase(java.util.Locale.ROOT);
     }
 }

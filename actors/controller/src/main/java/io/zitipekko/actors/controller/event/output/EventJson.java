@@ -27,7 +27,6 @@ import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Terminator;
-import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.token.ServiceSessionTokens;
 import java.time.Instant;
 import java.util.Iterator;
@@ -285,7 +284,8 @@ final class EventJson {
         if (change.entityType().isEmpty()) {
             return;
         }
-        json.put("entityType", entityType(change.entityType())).put("entityId", change.entityId());
+        json.put("entityType", EventSubscription.entityType(change.entityType()))
+                .put("entityId", change.entityId());
         JsonNode before = state(change.before(), change.at());
         JsonNode after = state(change.after(), change.at());
         if (before != null) {
@@ -315,25 +315,6 @@ final class EventJson {
 
     private static @Nullable JsonNode state(@Nullable Entity entity, Instant at) {
         return entity == null ? null : EntityStates.json(entity, at);
-    }
-
-    /** Converts a storage name to OpenZiti's: {@code edge-routers} is {@code routers}, {@code auth-policies} {@code authPolicies}. */
-    static String entityType(String storageName) {
-        if (storageName.equals(EdgeRouters.TYPE.name())) {
-            return "routers";
-        }
-        StringBuilder out = new StringBuilder(storageName.length());
-        boolean upper = false;
-        for (int i = 0; i < storageName.length(); i++) {
-            char c = storageName.charAt(i);
-            if (c == '-') {
-                upper = true;
-            } else {
-                out.append(upper ? Character.toUpperCase(c) : c);
-                upper = false;
-            }
-        }
-        return out.toString();
     }
 
     private static String text(@Nullable Object value) {

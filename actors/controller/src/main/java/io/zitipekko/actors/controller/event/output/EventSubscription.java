@@ -81,7 +81,7 @@ public record EventSubscription(
 
     /** OpenZiti has some kinds that never change here. Its files may name them. */
     private static final Set<String> ENTITIES = Stream.concat(
-                    EntityTypes.all().stream().map(kind -> EventJson.entityType(kind.name())),
+                    EntityTypes.all().stream().map(kind -> entityType(kind.name())),
                     Stream.of(FORMER_ROUTERS, "eventualEvents", "identityTypes", "postureCheckTypes", "sessionCerts"))
             .collect(Collectors.toCollection(TreeSet::new));
 
@@ -135,7 +135,7 @@ public record EventSubscription(
     }
 
     private boolean includes(String kind) {
-        return include.contains(EventJson.entityType(kind))
+        return include.contains(entityType(kind))
                 || kind.equals(EdgeRouters.TYPE.name()) && include.contains(FORMER_ROUTERS);
     }
 
@@ -180,5 +180,24 @@ public record EventSubscription(
     /** The type in messages of the management channel. There, the versions of {@code usage} have different names. */
     String streamedAs() {
         return namespace().equals("usage") && version == USAGE_BY_CIRCUIT ? "usage.v3" : writtenAs();
+    }
+
+    /** Converts a storage name to OpenZiti's: {@code edge-routers} is {@code routers}, {@code auth-policies} {@code authPolicies}. */
+    static String entityType(String storageName) {
+        if (storageName.equals(EdgeRouters.TYPE.name())) {
+            return "routers";
+        }
+        StringBuilder out = new StringBuilder(storageName.length());
+        boolean upper = false;
+        for (int i = 0; i < storageName.length(); i++) {
+            char c = storageName.charAt(i);
+            if (c == '-') {
+                upper = true;
+            } else {
+                out.append(upper ? Character.toUpperCase(c) : c);
+                upper = false;
+            }
+        }
+        return out.toString();
     }
 }

@@ -24,12 +24,12 @@ public record AccessUpdate(
         List<String> credentials,
         long issuedAt) {
 
-    public static AccessUpdate of(SessionAccess right) {
-        if (right instanceof StoredAccess stored) {
+    public static AccessUpdate of(SessionAccess access) {
+        if (access instanceof StoredAccess stored) {
             return new AccessUpdate(
                     stored.apiSessionId().value(), stored.session().value(), null, List.of(), List.of(), 0);
         }
-        TokenAccess token = (TokenAccess) right;
+        TokenAccess token = (TokenAccess) access;
         return new AccessUpdate(
                 token.apiSessionId().value(),
                 null,
@@ -39,7 +39,7 @@ public record AccessUpdate(
                 token.since().getEpochSecond());
     }
 
-    public SessionAccess toRight() {
+    public SessionAccess toAccess() {
         ApiSessionId api = new ApiSessionId(apiSession);
         if (session != null) {
             return new StoredAccess(api, new SessionId(session));

@@ -36,7 +36,7 @@ public final class CircuitAccess {
         if (!mayServe(ingress, view)) {
             return Optional.of("the dialing router was deleted or disabled");
         }
-        Optional<String> sessionLost = dial.right().flatMap(right -> right.lost(view));
+        Optional<String> sessionLost = dial.access().flatMap(access -> access.lost(view));
         if (sessionLost.isPresent()) {
             return Optional.of("its " + sessionLost.get());
         }
@@ -46,7 +46,7 @@ public final class CircuitAccess {
                     : Optional.of("its service is no longer allowed on router " + ingress);
         }
         return identityLost(
-                "its identity", dial.identity().get(), dial.right(), service, PolicyType.DIAL, ingress, view, now);
+                "its identity", dial.identity().get(), dial.access(), service, PolicyType.DIAL, ingress, view, now);
     }
 
     private static Optional<String> hostLost(CircuitTable.Ends end, CircuitDial dial, ModelView view, Instant now) {
@@ -54,7 +54,7 @@ public final class CircuitAccess {
             return Optional.of("the hosting router was deleted or disabled");
         }
         Optional<SessionAccess> by = end.hostedBy();
-        Optional<String> sessionLost = by.flatMap(right -> right.lost(view));
+        Optional<String> sessionLost = by.flatMap(access -> access.lost(view));
         if (sessionLost.isPresent()) {
             return Optional.of("its host's " + sessionLost.get());
         }
@@ -66,7 +66,7 @@ public final class CircuitAccess {
     private static Optional<String> identityLost(
             String who,
             IdentityId identity,
-            Optional<SessionAccess> right,
+            Optional<SessionAccess> access,
             ServiceId service,
             PolicyType type,
             RouterId router,
@@ -76,8 +76,8 @@ public final class CircuitAccess {
             return Optional.of(who + " is deleted or disabled");
         }
         // A router that dials or hosts by itself has no device, so it cannot pass a posture check.
-        if (!(right.isPresent()
-                ? right.get().admits(view, identity, service, type, now)
+        if (!(access.isPresent()
+                ? access.get().admits(view, identity, service, type, now)
                 : view.policies().allowsUnchecked(identity, service, type))) {
             return Optional.of(who + " no longer has " + type + " permission for the service");
         }

@@ -1,13 +1,12 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
-import java.util.Objects;
-import io.zitipekko.actors.controller.fabric.circuit.dial.DialRequest;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitReply;
+import io.zitipekko.actors.controller.fabric.circuit.dial.DialRequest;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
 import io.zitipekko.actors.controller.fabric.path.Path;
@@ -39,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -142,7 +142,8 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private final Set<RouterId> awaited = new HashSet<>();
     private final Set<RouterId> routed = new HashSet<>();
 
-    static Behavior<Command> create(CircuitContext state, OpeningCircuits opening, ActorRef<Circuits.Command> parent, DialRequest request) {
+    static Behavior<Command> create(
+            CircuitContext state, OpeningCircuits opening, ActorRef<Circuits.Command> parent, DialRequest request) {
         ConnectedRouter ingress = request.router();
         return Behaviors.setup(context -> {
             CircuitAdmission.Verdict verdict;
@@ -158,8 +159,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 if (delay.isPresent()) {
                     return Behaviors.withTimers(timers -> {
                         timers.startSingleTimer(Retry.INSTANCE, delay.get());
-                        return Behaviors.receiveMessage(
-                                again -> create(state, opening, parent, request));
+                        return Behaviors.receiveMessage(again -> create(state, opening, parent, request));
                     });
                 }
                 LOG.debug("circuit request from {} refused: {}", ingress, refused.text());
@@ -179,7 +179,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             // Check again: the right may have been revoked before this circuit was registered. Dials without a session
             // always need this check, because their admission ignores whether the router's identity is disabled.
             ModelView now = state.model().view();
-            Optional<String> lost = now == admittedBy && dial.right().isPresent()
+            Optional<String> lost = now == admittedBy && dial.access().isPresent()
                     ? Optional.empty()
                     : CircuitAccess.lost(entry, now, state.now());
             if (lost.isPresent()) {
@@ -188,9 +188,8 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 request.refuse(EdgeErrorCode.ACCESS_DENIED, RetryHint.START_OVER, lost.get());
                 return Behaviors.stopped();
             }
-            return Behaviors.withTimers(timers -> new CircuitActor(
-                            context, timers, state, parent, request, dial, id, entry)
-                    .begin());
+            return Behaviors.withTimers(
+                    timers -> new CircuitActor(context, timers, state, parent, request, dial, id, entry).begin());
         });
     }
 
@@ -199,7 +198,8 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             TimerScheduler<Command> timers,
             CircuitContext state,
             ActorRef<Circuits.Command> parent,
-            DialRequest request, CircuitDial dial,
+            DialRequest request,
+            CircuitDial dial,
             CircuitId id,
             CircuitTable.Entry entry) {
         super(context);
@@ -284,7 +284,6 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         }
         return this;
     }
-
 
     private Behavior<Command> routed(Routed message) {
         RouteResult result = message.result();
@@ -399,7 +398,9 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
 
     /** Each attempt has an event, because the next one may fail for another reason or reach another host. */
     private void publish(CircuitFailure failure, boolean triedAgain) {
-        state.events().publish(CircuitEvents.failed(state.now(), id, dial, plan, failure, tags, cost, request.elapsed(), triedAgain));
+        state.events()
+                .publish(CircuitEvents.failed(
+                        state.now(), id, dial, plan, failure, tags, cost, request.elapsed(), triedAgain));
     }
 
     private Behavior<Command> opened() {

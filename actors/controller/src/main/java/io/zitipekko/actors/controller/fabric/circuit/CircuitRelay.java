@@ -69,10 +69,11 @@ public final class CircuitRelay {
 
     /** Ends a circuit that nobody has adopted yet. */
     private boolean endWithoutOwner(CircuitId circuit, boolean now) {
-        Optional<CircuitUpdate> orphan = state.remoteCircuits().get(circuit).filter(news -> !isReached(news.owner()));
-        orphan.ifPresent(news -> {
-            news.toStatus().nodes().forEach(router -> state.unroutes().unroute(router, circuit, now));
-            state.circuits().tellClosed(circuit, news.adoptions());
+        Optional<CircuitUpdate> orphan =
+                state.remoteCircuits().get(circuit).filter(update -> !isReached(update.owner()));
+        orphan.ifPresent(update -> {
+            update.toStatus().nodes().forEach(router -> state.unroutes().unroute(router, circuit, now));
+            state.circuits().tellClosed(circuit, update.adoptions());
         });
         return orphan.isPresent();
     }
@@ -101,7 +102,7 @@ public final class CircuitRelay {
 
     private boolean toOwner(CircuitId circuit, ControllerMessage message) {
         Optional<CircuitUpdate> known = state.remoteCircuits().get(circuit);
-        known.ifPresent(news -> cluster.tell(news.owner(), message));
+        known.ifPresent(update -> cluster.tell(update.owner(), message));
         return known.isPresent();
     }
 }

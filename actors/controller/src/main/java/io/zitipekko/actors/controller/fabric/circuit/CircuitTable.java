@@ -108,12 +108,12 @@ public final class CircuitTable {
             ids.add(ingress);
             ids.add(dial.service().id());
             dial.identity().ifPresent(ids::add);
-            dial.right().ifPresent(right -> ids.addAll(right.endedBy()));
+            dial.access().ifPresent(access -> ids.addAll(access.endedBy()));
             Ends known = ends;
             if (known != null) {
                 ids.add(known.router());
                 known.host().ifPresent(ids::add);
-                known.hostedBy().ifPresent(right -> ids.addAll(right.endedBy()));
+                known.hostedBy().ifPresent(access -> ids.addAll(access.endedBy()));
             }
             return ids;
         }
@@ -237,18 +237,18 @@ public final class CircuitTable {
     }
 
     /** An open circuit in its form for other controllers. */
-    public Optional<CircuitUpdate> news(CircuitId id, String owner) {
-        return get(id).flatMap(entry -> news(entry, owner));
+    public Optional<CircuitUpdate> toUpdate(CircuitId id, String owner) {
+        return get(id).flatMap(entry -> toUpdate(entry, owner));
     }
 
     /** All open circuits in their form for other controllers. */
-    public List<CircuitUpdate> news(String owner) {
+    public List<CircuitUpdate> toUpdates(String owner) {
         return byId.values().stream()
-                .flatMap(entry -> news(entry, owner).stream())
+                .flatMap(entry -> toUpdate(entry, owner).stream())
                 .toList();
     }
 
-    private static Optional<CircuitUpdate> news(Entry entry, String owner) {
+    private static Optional<CircuitUpdate> toUpdate(Entry entry, String owner) {
         return entry.status().flatMap(status -> entry.ends()
                 .map(ends ->
                         CircuitUpdate.of(owner, entry.adoptions, entry.dial, status, ends.plan(), ends.hostedBy())));
@@ -265,7 +265,7 @@ public final class CircuitTable {
             return true;
         }
         boolean later = !told.owner().equals(self)
-                && news(own.get(), self).filter(told::isAfter).isPresent();
+                && toUpdate(own.get(), self).filter(told::isAfter).isPresent();
         if (later) {
             own.get().actor().tell(CircuitActor.Forget.INSTANCE);
         }

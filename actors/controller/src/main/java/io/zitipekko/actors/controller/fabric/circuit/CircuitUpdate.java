@@ -79,7 +79,7 @@ public record CircuitUpdate(
                 dial.clientId(),
                 dial.clientTag(),
                 dial.identity().map(IdentityId::value).orElse(null),
-                dial.right().map(AccessUpdate::of).orElse(null),
+                dial.access().map(AccessUpdate::of).orElse(null),
                 terminator.id().value(),
                 terminator.binding(),
                 terminator.address(),
@@ -92,7 +92,7 @@ public record CircuitUpdate(
                 status.tags());
     }
 
-    /** Whether this is later news of the same circuit. */
+    /** Whether this is a later update of the same circuit. */
     public boolean isAfter(CircuitUpdate other) {
         if (adoptions != other.adoptions) {
             return adoptions > other.adoptions;
@@ -151,7 +151,7 @@ public record CircuitUpdate(
                         clientId,
                         clientTag,
                         Optional.ofNullable(dialer).map(IdentityId::new),
-                        Optional.ofNullable(dialerRight).map(AccessUpdate::toRight),
+                        Optional.ofNullable(dialerRight).map(AccessUpdate::toAccess),
                         Optional.of(circuitId())));
     }
 
@@ -176,7 +176,7 @@ public record CircuitUpdate(
 
     /** Empty for a terminator without an SDK. */
     Optional<SessionAccess> hostedBy() {
-        return Optional.ofNullable(hostRight).map(AccessUpdate::toRight);
+        return Optional.ofNullable(hostRight).map(AccessUpdate::toAccess);
     }
 
     /** An estimate of its length in a message. */

@@ -1,9 +1,8 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
-import io.zitipekko.actors.controller.fabric.circuit.dial.DialRequest;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
-import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitReply;
+import io.zitipekko.actors.controller.fabric.circuit.dial.DialRequest;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.fabric.path.Topology;
@@ -207,14 +206,11 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
         DialRequest request = new DialRequest(dial.router(), dial.request(), state.others());
         if (opening.isFull(router)) {
             request.refuse(
-                                    EdgeErrorCode.INTERNAL,
-                                    RetryHint.TOO_BUSY,
-                                    "router " + router + " has too many pending circuits");
+                    EdgeErrorCode.INTERNAL, RetryHint.TOO_BUSY, "router " + router + " has too many pending circuits");
             return this;
         }
         ActorRef<CircuitActor.Command> circuit = getContext()
-                .spawnAnonymous(CircuitActor.create(
-                        state, opening, getContext().getSelf(), request));
+                .spawnAnonymous(CircuitActor.create(state, opening, getContext().getSelf(), request));
         opening.begin(circuit.unsafeUpcast(), router);
         getContext().watch(circuit);
         return this;

@@ -69,7 +69,7 @@ public final class PresentTopology {
         try {
             last = built;
             if (last.version() < wanted || isOld(last)) {
-                last = buildAnew();
+                last = rebuild();
                 built = last;
             }
             return last.topology();
@@ -83,7 +83,7 @@ public final class PresentTopology {
                 && nanoTime.getAsLong() - last.atNanos() >= links.getAsInt() * LATENCY_WAITS_NANOS;
     }
 
-    private Built buildAnew() {
+    private Built rebuild() {
         // Read the versions before the tables. After a change in between, the next caller builds again.
         long contained = version.get();
         long containedLatencies = latencies.get();

@@ -60,11 +60,11 @@ public final class CircuitRecords implements RemoteCircuits {
 
     /** Adds circuits from before a restart. They stay until a controller tells better. */
     synchronized void restore(Collection<CircuitUpdate> before) {
-        for (CircuitUpdate news : before) {
-            boolean told = byId.containsKey(news.circuitId());
-            take(news);
+        for (CircuitUpdate update : before) {
+            boolean told = byId.containsKey(update.circuitId());
+            take(update);
             if (!told) {
-                remembered.add(news.circuitId());
+                remembered.add(update.circuitId());
             }
         }
     }
@@ -101,15 +101,15 @@ public final class CircuitRecords implements RemoteCircuits {
                 .toList();
     }
 
-    /** Keeps the news unless later ones are known. */
-    public synchronized void take(CircuitUpdate news) {
-        CircuitId id = news.circuitId();
+    /** Keeps the update unless a later one is known. */
+    public synchronized void take(CircuitUpdate update) {
+        CircuitId id = update.circuitId();
         remembered.remove(id);
         CircuitUpdate known = byId.get(id);
-        if (known == null || news.isAfter(known)) {
+        if (known == null || update.isAfter(known)) {
             remove(id, Integer.MAX_VALUE);
-            byId.put(id, news);
-            byOwner.computeIfAbsent(news.owner(), o -> ConcurrentHashMap.newKeySet())
+            byId.put(id, update);
+            byOwner.computeIfAbsent(update.owner(), o -> ConcurrentHashMap.newKeySet())
                     .add(id);
         }
     }

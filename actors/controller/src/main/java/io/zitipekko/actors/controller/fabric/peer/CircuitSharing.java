@@ -26,7 +26,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * <ul>
  *   <li>The controller that opened a circuit owns it: it moves and removes it.
  *   <li>When an owner's process has ended, or the leader has not reached it for ten seconds, the leader divides the owner's
- *       circuits among the controllers that it reaches. Each heir asks the routers, sends the routes again, and tells that it
+ *       circuits among the controllers that it reaches. Each of them asks the routers, sends the routes again, and tells that it
  *       is the owner now.
  *   <li>A controller that hears no leader moves no circuit and removes none that still carries data. So it does no harm if
  *       it was only cut off. When it hears of the new owners it forgets those circuits.
@@ -106,9 +106,9 @@ final class CircuitSharing {
             if (changed.remove(id, adoptions)) {
                 settle(id, adoptions);
                 state.circuits()
-                        .news(id, cluster.self())
+                        .toUpdate(id, cluster.self())
                         .ifPresentOrElse(
-                                news -> batches.room(news.size()).circuits.add(news),
+                                update -> batches.room(update.size()).circuits.add(update),
                                 () -> batches.room(60).closed.add(new FabricUpdate.Closed(id.value(), adoptions)));
             }
         });
@@ -130,26 +130,27 @@ final class CircuitSharing {
         cluster.members().stream().filter(ClusterMember::connected).forEach(member -> present.add(member.id()));
         present.remove(asking);
         present.remove(cluster.self());
-        Stream<Supplier<Optional<CircuitUpdate>>> own = state.circuits().news(cluster.self()).stream()
+        Stream<Supplier<Optional<CircuitUpdate>>> own = state.circuits().toUpdates(cluster.self()).stream()
                 .map(CircuitUpdate::circuitId)
-                .map(id -> () -> state.circuits().news(id, cluster.self()));
+                .map(id -> () -> state.circuits().toUpdate(id, cluster.self()));
         Stream<Supplier<Optional<CircuitUpdate>>> absentOnes = records.all().stream()
-                .filter(news -> !present.contains(news.owner()))
+                .filter(update -> !present.contains(update.owner()))
                 .map(CircuitUpdate::circuitId)
                 .map(id -> () -> records.get(id));
         return Stream.concat(own, absentOnes)
                 .<Consumer<UpdateBatches>>map(circuit -> batches -> circuit.get()
-                        .ifPresent(news -> batches.room(news.size()).circuits.add(news)))
+                        .ifPresent(
+                                update -> batches.room(update.size()).circuits.add(update)))
                 .toList();
     }
 
     /** @param complete whether the sender has told everything now */
-    void apply(String from, FabricUpdate news, boolean complete) {
-        if (news.whole() && news.partNumber() == 0) {
+    void apply(String from, FabricUpdate update, boolean complete) {
+        if (update.whole() && update.partNumber() == 0) {
             listed.put(from, new HashSet<>());
         }
         Set<CircuitId> told = listed.getOrDefault(from, new HashSet<>());
-        for (CircuitUpdate circuit : news.circuits()) {
+        for (CircuitUpdate circuit : update.circuits()) {
             if (state.circuits().yieldsTo(circuit, cluster.self())) {
                 records.take(circuit);
             }
@@ -157,7 +158,7 @@ final class CircuitSharing {
                 told.add(circuit.circuitId());
             }
         }
-        for (FabricUpdate.Closed closed : news.closed()) {
+        for (FabricUpdate.Closed closed : update.closed()) {
             records.remove(new CircuitId(closed.id()), closed.adoptions());
         }
         if (complete) {
@@ -165,7 +166,7 @@ final class CircuitSharing {
                     .filter(known -> !told.contains(known.circuitId()) && !records.remembers(known.circuitId()))
                     .forEach(known -> records.remove(known.circuitId(), known.adoptions()));
             listed.remove(from);
-            if (Instant.ofEpochMilli(news.start()).plus(EARLIER).isBefore(started)) {
+            if (Instant.ofEpochMilli(update.start()).plus(EARLIER).isBefore(started)) {
                 records.toldByOneThatWentOn();
             }
         }
@@ -203,14 +204,14 @@ final class CircuitSharing {
                 due.remove(owner);
                 ended.remove(owner);
             } else if (isDue(owner, now, SILENCE) && cluster.leads()) {
-                List<String> heirs = members.stream()
+                List<String> adopters = members.stream()
                         .filter(member -> member.connected() || member.id().equals(cluster.self()))
                         .map(ClusterMember::id)
                         .sorted()
                         .toList();
-                CircuitTakeover decision = new CircuitTakeover(owner, heirs);
+                CircuitTakeover decision = new CircuitTakeover(owner, adopters);
                 cluster.tellOthers(decision);
-                inherit(decision);
+                adopt(decision);
             }
         }
     }
@@ -233,10 +234,10 @@ final class CircuitSharing {
         return true;
     }
 
-    void inherit(CircuitTakeover decision) {
+    void adopt(CircuitTakeover decision) {
         List<CircuitUpdate> mine = records.ofOwner(decision.owner()).stream()
                 .filter(circuit -> !circuit.nodes().isEmpty()
-                        && decision.heirOf(circuit.circuitId()).equals(cluster.self()))
+                        && decision.adopterOf(circuit.circuitId()).equals(cluster.self()))
                 .toList();
         if (!mine.isEmpty()) {
             circuits.tell(new Circuits.Adopt(mine, isLate(decision.owner())));

@@ -14,7 +14,7 @@ import java.util.List;
 @WireName("CircuitHeirs")
 public record CircuitTakeover(String owner, List<String> heirs) implements ControllerMessage {
     /** The controller that adopts this circuit. One router can begin most circuits, so the choice is by circuit. */
-    String heirOf(CircuitId circuit) {
+    String adopterOf(CircuitId circuit) {
         return heirs.get(Math.floorMod(circuit.value().hashCode(), heirs.size()));
     }
 }

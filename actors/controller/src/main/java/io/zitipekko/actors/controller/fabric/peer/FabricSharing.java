@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the other controllers of the routers, soft terminators, changed links and circuits of this one ({@link UpdatePublisher}),
- * and takes over their news ({@link ReceivedUpdates}). {@link SoftTerminators} and {@link CircuitSharing} have the rules.
+ * and takes over their updates ({@link ReceivedUpdates}). {@link SoftTerminators} and {@link CircuitSharing} have the rules.
  *
- * <p>Each batch of news has a number. A controller that misses one, or has just started, asks the sender for everything.
+ * <p>Each batch of updates has a number. A controller that misses one, or has just started, asks the sender for everything.
  * It asks again after each second without a part of the answer, until the last part has arrived. Without other
  * controllers nothing is told.
  *
@@ -39,19 +39,19 @@ import org.jspecify.annotations.Nullable;
  * of another controller, if they reach one, and hear of revocations from there. They connect here again at once. This repeats
  * every five minutes, because a router may reach another controller only later.
  *
- * <p>After a failure this actor resumes; the next news that does not fit makes it ask again.
+ * <p>After a failure this actor resumes; the next update that does not fit makes it ask again.
  */
 public final class FabricSharing extends AbstractBehavior<FabricSharing.Command> {
     /** The messages of this actor. */
     public sealed interface Command {}
 
-    private record Told(String from, FabricUpdate news) implements Command {}
+    private record Told(String from, FabricUpdate update) implements Command {}
 
     private record Wanted(String from) implements Command {}
 
     private record Received(String from, int parts) implements Command {}
 
-    private record Inherited(CircuitTakeover decision) implements Command {}
+    private record TakeoverDecided(CircuitTakeover decision) implements Command {}
 
     private record Reachable(String controller) implements Command {}
 
@@ -81,7 +81,7 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
     private final OtherControllers others;
     private final CircuitSharing circuits;
     private final UpdatePublisher own;
-    private final ReceivedUpdates heard;
+    private final ReceivedUpdates incoming;
     private final TimerScheduler<Command> timers;
     private final Instant started;
     private final Map<RouterId, Instant> missing = new HashMap<>();
@@ -96,8 +96,8 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
             ActorRef<ApiSessionPublisher.Command> apiSessions) {
         Behavior<Command> behavior = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             CircuitSharing sharing = new CircuitSharing(state, circuits);
-            ReceivedUpdates heard = new ReceivedUpdates(state, routers, links, apiSessions, sharing);
-            return new FabricSharing(context, timers, state, heard, sharing);
+            ReceivedUpdates incoming = new ReceivedUpdates(state, routers, links, apiSessions, sharing);
+            return new FabricSharing(context, timers, state, incoming, sharing);
         }));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
     }
@@ -106,7 +106,7 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             PeerContext state,
-            ReceivedUpdates heard,
+            ReceivedUpdates incoming,
             CircuitSharing circuits) {
         super(context);
         this.state = state;
@@ -114,7 +114,7 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
         this.others = state.others();
         this.circuits = circuits;
         this.own = new UpdatePublisher(state, circuits);
-        this.heard = heard;
+        this.incoming = incoming;
         this.timers = timers;
         this.started = state.now();
         ActorRef<Command> self = context.getSelf();
@@ -135,8 +135,8 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
             }
             changed(self, () -> circuits.changed(id, adoptions));
         });
-        cluster.receive(CircuitTakeover.class, (from, decision) -> self.tell(new Inherited(decision)));
-        cluster.receive(FabricUpdate.class, (from, news) -> self.tell(new Told(from, news)));
+        cluster.receive(CircuitTakeover.class, (from, decision) -> self.tell(new TakeoverDecided(decision)));
+        cluster.receive(FabricUpdate.class, (from, update) -> self.tell(new Told(from, update)));
         cluster.receive(SyncRequest.class, (from, wanted) -> self.tell(new Wanted(from)));
         cluster.receive(SyncAck.class, (from, received) -> self.tell(new Received(from, received.parts())));
         cluster.onReachable(controller -> self.tell(new Reachable(controller)));
@@ -160,7 +160,7 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Told.class, told -> {
-                    heard.told(told.from(), told.news());
+                    incoming.told(told.from(), told.update());
                     return this;
                 })
                 .onMessage(Wanted.class, wanted -> {
@@ -174,11 +174,11 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
                 })
                 .onMessage(Reachable.class, reachable -> {
                     others.present(true);
-                    heard.reachable(reachable.controller());
+                    incoming.reachable(reachable.controller());
                     return this;
                 })
-                .onMessage(Inherited.class, inherited -> {
-                    circuits.inherit(inherited.decision());
+                .onMessage(TakeoverDecided.class, decided -> {
+                    circuits.adopt(decided.decision());
                     return this;
                 })
                 .onMessage(Flush.class, flush -> flush())
@@ -210,7 +210,7 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
         circuits.findClosed(now);
         if (members.isEmpty()) {
             own.tellNobody();
-            heard.forgetAll();
+            incoming.forgetAll();
             others.settling(false);
             others.isReady();
             // It may still have to take back its own circuits from before a restart.
@@ -221,8 +221,8 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
             own.letOthersAsk();
         }
         own.tick(now);
-        heard.checkRights();
-        boolean complete = heard.listen(members, now, own);
+        incoming.checkAccess();
+        boolean complete = incoming.listen(members, now, own);
         if (complete && members.stream().anyMatch(ClusterMember::connected)
                 || !started.plus(READY_WITHIN).isAfter(now)) {
             others.isReady();

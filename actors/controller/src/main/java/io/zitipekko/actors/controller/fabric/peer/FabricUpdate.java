@@ -55,7 +55,7 @@ public record FabricUpdate(
         links = present(links);
     }
 
-    /** These news with a number of their part. One that is there already stays. */
+    /** This update with a part number. One that is there already stays. */
     FabricUpdate numbered(int expected) {
         return part != null
                 ? this

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /**
  * Everything that this controller knows of the fabric, for one controller that has asked. It goes out in parts, a few at a
  * time, so that the other messages between controllers do not wait behind it. Each item tells its state at the moment of
- * its part. So news that go out between two parts stay valid. Used by the {@link FabricSharing} actor.
+ * its part. So updates that go out between two parts stay valid. Used by the {@link FabricSharing} actor.
  */
 final class FullSync {
     /** Parts on the way. More than one, because the other controller may be far away. */
@@ -23,7 +23,7 @@ final class FullSync {
         void send(UpdateBatches.Batch batch, int part, boolean last);
     }
 
-    /** @param items each adds its news if there still are any */
+    /** @param items each adds its update if there still is one */
     FullSync(List<Consumer<UpdateBatches>> items) {
         this.items = items.iterator();
     }

@@ -38,7 +38,7 @@ public final class KnownCircuits {
 
     /** Empty for a circuit that has ended. */
     public Optional<CircuitUpdate> get(CircuitId id) {
-        return circuits.news(id, self).or(() -> orphans.get(id));
+        return circuits.toUpdate(id, self).or(() -> orphans.get(id));
     }
 
     /**

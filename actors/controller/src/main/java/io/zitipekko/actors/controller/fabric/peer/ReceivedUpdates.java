@@ -26,7 +26,7 @@ import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Takes over the news of the other controllers, and asks a controller for everything if news of it are missing. Used by the
+ * Takes over the updates of the other controllers, and asks a controller for everything if some of its updates are missing. Used by the
  * {@link FabricSharing} actor.
  */
 final class ReceivedUpdates {
@@ -101,53 +101,53 @@ final class ReceivedUpdates {
 
     void told(String controller, FabricUpdate message) {
         Peer from = peer(controller);
-        FabricUpdate news = from.sync.numbered(message);
-        if (news.whole()) {
+        FabricUpdate update = from.sync.numbered(message);
+        if (update.whole()) {
             // The full sync is on its way. Another request would double it.
             from.asked = state.now();
-            if (news.partNumber() == 0) {
+            if (update.partNumber() == 0) {
                 from.listed.clear();
             }
         }
         boolean complete = from.sync.received(message);
-        apply(controller, news, complete);
+        apply(controller, update, complete);
         if (complete) {
             others.onlyOnline(controller, from.listed);
-        } else if (news.whole() && !news.last()) {
-            cluster.tell(controller, new SyncAck(news.partNumber() + 1));
+        } else if (update.whole() && !update.last()) {
+            cluster.tell(controller, new SyncAck(update.partNumber() + 1));
         }
     }
 
     /** @param complete whether the sender has told everything now */
-    private void apply(String controller, FabricUpdate news, boolean complete) {
-        for (RouterUpdate router : news.online()) {
+    private void apply(String controller, FabricUpdate update, boolean complete) {
+        for (RouterUpdate router : update.online()) {
             others.online(controller, router.toStatus());
             peer(controller).listed.add(new RouterId(router.id()));
         }
-        news.offline().forEach(id -> others.offline(controller, new RouterId(id)));
-        for (FabricUpdate.Quiesced mark : news.quiesced()) {
+        update.offline().forEach(id -> others.offline(controller, new RouterId(id)));
+        for (FabricUpdate.Quiesced mark : update.quiesced()) {
             state.terminators()
                     .quiesced()
                     .take(new RouterId(mark.router()), new QuiescedRouters.Mark(mark.on(), mark.version()));
         }
-        for (FabricUpdate.ChangedLink link : news.links()) {
+        for (FabricUpdate.ChangedLink link : update.links()) {
             if (link.addTo(state.linkSettings())) {
                 links.tell(new Links.Changed(new LinkId(link.link())));
             }
         }
-        for (FabricUpdate.Removed removed : news.unhosted()) {
+        for (FabricUpdate.Removed removed : update.unhosted()) {
             state.terminators().soft().removedElsewhere(new TerminatorId(removed.id()), removed.version());
         }
-        circuits.apply(controller, news, complete);
+        circuits.apply(controller, update, complete);
         List<TerminatorId> taken = new ArrayList<>();
-        for (TerminatorUpdate hosted : news.hosted()) {
-            if (take(hosted.toAnnounced(), news.whole())) {
+        for (TerminatorUpdate hosted : update.hosted()) {
+            if (take(hosted.toAnnounced(), update.whole())) {
                 taken.add(new TerminatorId(hosted.id()));
             }
         }
         if (!taken.isEmpty()) {
-            unchecked.add(new Unchecked(news.modelIndex(), taken));
-            checkRights();
+            unchecked.add(new Unchecked(update.modelIndex(), taken));
+            checkAccess();
         }
     }
 
@@ -165,7 +165,7 @@ final class ReceivedUpdates {
     }
 
     /** A right may have been lost before this controller heard of the terminator. Later losses are noticed anyway. */
-    void checkRights() {
+    void checkAccess() {
         ModelView view = state.model().view();
         while (!unchecked.isEmpty() && unchecked.element().modelIndex() <= view.index()) {
             List<Terminator> lost =
@@ -176,7 +176,7 @@ final class ReceivedUpdates {
         }
     }
 
-    /** Forgets the news of all controllers, because there are no others any more. */
+    /** Forgets the updates of all controllers, because there are no others any more. */
     void forgetAll() {
         if (!peers.isEmpty()) {
             apiSessions.tell(ApiSessionPublisher.OwnerLost.INSTANCE);
@@ -186,7 +186,7 @@ final class ReceivedUpdates {
     }
 
     /**
-     * Asks the members whose news are incomplete, and forgets the news of those that are gone. Returns false while any are
+     * Asks the members whose updates are incomplete, and forgets the updates of those that are gone. Returns false while any are
      * incomplete.
      */
     boolean listen(List<ClusterMember> members, Instant now, UpdatePublisher own) {

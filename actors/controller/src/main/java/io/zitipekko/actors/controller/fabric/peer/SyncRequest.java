@@ -6,7 +6,7 @@ import io.zitipekko.actors.controller.cluster.WireName;
 /**
  * Asks another controller for everything that it knows of the fabric.
  *
- * @param after number of the last news that arrived from it; 0 for none
+ * @param after number of the last update that arrived from it; 0 for none
  */
 @WireName("NewsWanted")
 public record SyncRequest(long after) implements ControllerMessage {}

@@ -73,7 +73,7 @@ public record TerminatorUpdate(
                 precedence,
                 peerData,
                 host == null ? null : new IdentityId(host));
-        return new Announced(terminator, right == null ? null : right.toRight(), version);
+        return new Announced(terminator, right == null ? null : right.toAccess(), version);
     }
 
     /** An estimate of its length in a message. */

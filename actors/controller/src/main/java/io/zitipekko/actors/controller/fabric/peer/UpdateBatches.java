@@ -4,7 +4,7 @@ import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects news into messages of a limited length. Used by one thread. */
+/** Collects updates into messages of a limited length. Used by one thread. */
 final class UpdateBatches {
     /** Other messages between controllers must not wait long behind one. The lengths are estimates. */
     private static final int MAX_BYTES = 100_000;
@@ -21,16 +21,16 @@ final class UpdateBatches {
         final List<FabricUpdate.ChangedLink> links = new ArrayList<>();
         private int bytes;
 
-        FabricUpdate toNews(long start, long number, long modelIndex) {
-            return toNews(start, number, false, 0, false, modelIndex);
+        FabricUpdate toUpdate(long start, long number, long modelIndex) {
+            return toUpdate(start, number, false, 0, false, modelIndex);
         }
 
         /** A part of everything that this controller knows. */
         FabricUpdate toPart(long start, long number, int part, boolean last, long modelIndex) {
-            return toNews(start, number, true, part, last, modelIndex);
+            return toUpdate(start, number, true, part, last, modelIndex);
         }
 
-        private FabricUpdate toNews(long start, long number, boolean whole, int part, boolean last, long modelIndex) {
+        private FabricUpdate toUpdate(long start, long number, boolean whole, int part, boolean last, long modelIndex) {
             return new FabricUpdate(
                     start,
                     number,

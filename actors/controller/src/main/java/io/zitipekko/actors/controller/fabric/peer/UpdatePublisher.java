@@ -102,14 +102,14 @@ final class UpdatePublisher {
         addLinks(batches);
         circuits.addChanges(batches);
         for (UpdateBatches.Batch batch : batches.all()) {
-            cluster.tellOthers(batch.toNews(start, ++number, modelIndex));
+            cluster.tellOthers(batch.toUpdate(start, ++number, modelIndex));
             toldAt = state.now();
         }
     }
 
     private static void add(UpdateBatches batches, Announced announced) {
-        TerminatorUpdate news = TerminatorUpdate.of(announced);
-        batches.room(news.size()).hosted.add(news);
+        TerminatorUpdate update = TerminatorUpdate.of(announced);
+        batches.room(update.size()).hosted.add(update);
     }
 
     private void addRouters(UpdateBatches batches) {
@@ -132,8 +132,8 @@ final class UpdatePublisher {
     }
 
     private static void add(UpdateBatches batches, RouterStatus status) {
-        RouterUpdate news = RouterUpdate.of(status);
-        batches.room(news.size()).online.add(news);
+        RouterUpdate update = RouterUpdate.of(status);
+        batches.room(update.size()).online.add(update);
     }
 
     private void addMarks(UpdateBatches batches) {
@@ -171,7 +171,7 @@ final class UpdatePublisher {
         if (!toldAt.plus(SIGN_OF_LIFE).isAfter(now)) {
             toldAt = now;
             cluster.tellOthers(new UpdateBatches.Batch()
-                    .toNews(start, ++number, state.model().view().index()));
+                    .toUpdate(start, ++number, state.model().view().index()));
         }
         Map.copyOf(answers).forEach((to, answer) -> {
             // A controller of the lowest level may never confirm a part.
@@ -218,7 +218,7 @@ final class UpdatePublisher {
 
     private void send(String to, FullSync answer, int received) {
         if (answer.sent() > 0) {
-            // The parts have the number of the last news, and contain them.
+            // The parts have the number of the last update, and contain it.
             tellChanges();
         }
         long modelIndex = state.model().view().index();

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The router owns a terminator. Controllers only remember it. Each of them may change or remove it for the router.
  *   <li>Each announcement and change gets a version above all that its controller knows. The highest version counts, so
- *       news of several controllers may arrive in any order.
+ *       updates of several controllers may arrive in any order.
  *   <li>A controller that dies takes no terminator with it, because the hosts are still connected to their routers.
  *   <li>A controller that starts, or was out of reach, gets everything from the others, and they from it. One of them may
  *       have missed a removal. So each asks the router about terminators that it did not know.

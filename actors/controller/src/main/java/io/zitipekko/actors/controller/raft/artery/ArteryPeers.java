@@ -61,7 +61,7 @@ public final class ArteryPeers {
     /** Requests about members wait for it: an invitation may come while this controller starts. */
     private final CompletableFuture<RaftPeerActor.Handler> membership = new CompletableFuture<>();
 
-    private volatile OptionalLong calledInVain = OptionalLong.empty();
+    private volatile OptionalLong lastRejectedAppend = OptionalLong.empty();
     private final ActorRef<RaftPeerActor.Command> self;
 
     /**
@@ -94,7 +94,7 @@ public final class ArteryPeers {
 
     private CompletionStage<byte[]> notStarted(RaftOperation operation, byte[] body) {
         if (operation.isOfLeader()) {
-            calledInVain = OptionalLong.of(System.nanoTime());
+            lastRejectedAppend = OptionalLong.of(System.nanoTime());
         }
         return CompletableFuture.failedFuture(new IOException("this member's Raft log is not running"));
     }
@@ -111,8 +111,8 @@ public final class ArteryPeers {
      * Time of {@link System#nanoTime} at which a leader last sent entries although this member's log did not run; empty when
      * none did.
      */
-    public OptionalLong calledInVain() {
-        return calledInVain;
+    public OptionalLong lastRejectedAppend() {
+        return lastRejectedAppend;
     }
 
     /** Sets who handles requests about the list of members, also those that wait already. Only the first call counts. */

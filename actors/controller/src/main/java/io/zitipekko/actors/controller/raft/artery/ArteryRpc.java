@@ -42,14 +42,14 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 final class ArteryRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     private final RaftServer server;
     private final ArteryPeers peers;
-    private final CommitNotifier news;
+    private final CommitNotifier notifier;
     /** Parts of a snapshot write the same files, so they are handled one at a time. */
     private final Object snapshot = new Object();
 
-    ArteryRpc(RaftServer server, ArteryPeers peers, CommitNotifier news) {
+    ArteryRpc(RaftServer server, ArteryPeers peers, CommitNotifier notifier) {
         this.server = server;
         this.peers = peers;
-        this.news = news;
+        this.notifier = notifier;
     }
 
     @Override
@@ -124,7 +124,7 @@ final class ArteryRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
         AppendEntriesReplyProto reply = await(appendEntriesAsync(request));
-        news.answered(request, reply);
+        notifier.answered(request, reply);
         return reply;
     }
 

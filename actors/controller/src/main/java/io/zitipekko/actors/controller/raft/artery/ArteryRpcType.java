@@ -14,16 +14,16 @@ import org.apache.ratis.server.leader.LogAppender;
 /** Makes Ratis send its messages over Artery. Ratis creates it by its class name. */
 public final class ArteryRpcType implements RpcType {
     private static final String PEERS = "ziti.artery.peers";
-    private static final String NEWS = "ziti.artery.news";
+    private static final String NOTIFIER = "ziti.artery.notifier";
 
     /** Called by Ratis. */
     public ArteryRpcType() {}
 
-    /** Ratis parameters that hold {@code peers} and {@code news} for the RPC that Ratis creates. */
-    public static Parameters parameters(ArteryPeers peers, CommitNotifier news) {
+    /** Ratis parameters that hold {@code peers} and {@code notifier} for the RPC that Ratis creates. */
+    public static Parameters parameters(ArteryPeers peers, CommitNotifier notifier) {
         Parameters parameters = new Parameters();
         parameters.put(PEERS, peers, ArteryPeers.class);
-        parameters.put(NEWS, news, CommitNotifier.class);
+        parameters.put(NOTIFIER, notifier, CommitNotifier.class);
         return parameters;
     }
 
@@ -35,11 +35,11 @@ public final class ArteryRpcType implements RpcType {
     @Override
     public RpcFactory newFactory(Parameters parameters) {
         ArteryPeers peers = Objects.requireNonNull(parameters.get(PEERS, ArteryPeers.class), PEERS);
-        CommitNotifier news = Objects.requireNonNull(parameters.get(NEWS, CommitNotifier.class), NEWS);
-        return new Factory(peers, news);
+        CommitNotifier notifier = Objects.requireNonNull(parameters.get(NOTIFIER, CommitNotifier.class), NOTIFIER);
+        return new Factory(peers, notifier);
     }
 
-    private record Factory(ArteryPeers peers, CommitNotifier news) implements ServerFactory {
+    private record Factory(ArteryPeers peers, CommitNotifier notifier) implements ServerFactory {
         @Override
         public RpcType getRpcType() {
             return new ArteryRpcType();
@@ -47,12 +47,12 @@ public final class ArteryRpcType implements RpcType {
 
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
-            return new ArteryRpc(server, peers, news);
+            return new ArteryRpc(server, peers, notifier);
         }
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-            return news.noted(ServerFactory.super.newLogAppender(server, state, follower));
+            return notifier.noted(ServerFactory.super.newLogAppender(server, state, follower));
         }
     }
 }

@@ -36,7 +36,12 @@ public final class ArteryTls implements SSLEngineProvider {
     private final UnprovedPeers unproved;
     private final HandshakeLimit handshakeLimit;
 
-    private ArteryTls(SSLContext context, ControllersOnly trust, SilentControllers silent, UnprovedPeers unproved, HandshakeLimit handshakeLimit) {
+    private ArteryTls(
+            SSLContext context,
+            ControllersOnly trust,
+            SilentControllers silent,
+            UnprovedPeers unproved,
+            HandshakeLimit handshakeLimit) {
         this.context = context;
         this.trust = trust;
         this.silent = silent;
@@ -52,7 +57,8 @@ public final class ArteryTls implements SSLEngineProvider {
      */
     public static ArteryTls of(
             Supplier<Identity> identity, String trustDomain, RemovedMembers former, SilentControllers silent) {
-        return of(identity, trustDomain, former, silent, new UnprovedPeers(), new HandshakeLimit(HandshakeLimit.DEFAULT));
+        return of(
+                identity, trustDomain, former, silent, new UnprovedPeers(), new HandshakeLimit(HandshakeLimit.DEFAULT));
     }
 
     static ArteryTls of(
@@ -60,7 +66,8 @@ public final class ArteryTls implements SSLEngineProvider {
             String trustDomain,
             RemovedMembers former,
             SilentControllers silent,
-            UnprovedPeers unproved, HandshakeLimit handshakeLimit) {
+            UnprovedPeers unproved,
+            HandshakeLimit handshakeLimit) {
         Objects.requireNonNull(identity, "identity");
         Objects.requireNonNull(trustDomain, "trustDomain");
         ControllersOnly trust = new ControllersOnly(identity, trustDomain, former);

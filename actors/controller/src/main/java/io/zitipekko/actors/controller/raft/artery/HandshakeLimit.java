@@ -1,9 +1,6 @@
 package io.zitipekko.actors.controller.raft.artery;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.zitipekko.transport.retry.LogOnce;
-import org.apache.pekko.actor.ActorCell;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
@@ -13,6 +10,8 @@ import org.apache.pekko.actor.ActorContext;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.stream.impl.FanIn;
 import org.apache.pekko.stream.impl.io.TLSActor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -45,7 +44,13 @@ final class HandshakeLimit {
                 .filter(Objects::nonNull)
                 .filter(actor -> actor.props().actorClass() == TLSActor.class)
                 .findFirst()
-                .ifPresentOrElse(actor -> start(actor, unfinished), () -> missing.log(LOG::warn, "Pekko's TLS actor not found: handshakes with other controllers have no" + " timeout, so a hung one can block a connection until restart." + " Please report this bug"));
+                .ifPresentOrElse(
+                        actor -> start(actor, unfinished),
+                        () -> missing.log(
+                                LOG::warn,
+                                "Pekko's TLS actor not found: handshakes with other controllers have no"
+                                        + " timeout, so a hung one can block a connection until restart."
+                                        + " Please report this bug"));
     }
 
     private void start(ActorContext actor, BooleanSupplier unfinished) {

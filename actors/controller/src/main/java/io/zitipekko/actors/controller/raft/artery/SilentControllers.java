@@ -1,7 +1,5 @@
 package io.zitipekko.actors.controller.raft.artery;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.zitipekko.transport.retry.LogOnce;
 import java.time.Duration;
 import java.util.Map;
@@ -11,6 +9,8 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Knows which controllers are silent, and since when. Connections to them from before this time are given up
@@ -92,7 +92,10 @@ public final class SilentControllers implements Extension {
     /** Call this when a beat has arrived. Warns if it has bypassed {@link WatchedEngine}, which all this relies on. */
     public void beatFrom(String controller) {
         if (!isWatched(controller) && unwatched.isDue()) {
-            LOG.warn("traffic from controller '{}' bypasses the TLS engine hook: connections to silent or removed" + " controllers will stay open. Please report this bug", controller);
+            LOG.warn(
+                    "traffic from controller '{}' bypasses the TLS engine hook: connections to silent or removed"
+                            + " controllers will stay open. Please report this bug",
+                    controller);
         }
     }
 

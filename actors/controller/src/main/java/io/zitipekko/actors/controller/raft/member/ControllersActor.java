@@ -139,7 +139,7 @@ public final class ControllersActor extends AbstractBehavior<ControllersActor.Co
         if (beat.unheard()) {
             cluster.unheardBy(other);
         }
-        if (other.startedAnew(beat.run())) {
+        if (other.restarted(beat.run())) {
             cluster.ended(other);
         }
         if (other.heard(beat.run(), beat.applied(), beat.differs())) {

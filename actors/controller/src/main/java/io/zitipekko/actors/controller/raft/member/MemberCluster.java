@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@link ControllerCluster} of a controller that shares its log with others, or may do so later. */
-public final class MemberCluster implements ControllerCluster, AutoCloseable {
+public final class MemberCluster implements ControllerCluster, MemberStates, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberCluster.class);
     /** Path below {@code /system}. ziti-controller.conf names it, too. */
     private static final String ACTOR = "ziti-controllers";
@@ -148,8 +148,13 @@ public final class MemberCluster implements ControllerCluster, AutoCloseable {
                 .count();
     }
 
-    /** Newest change of the model that a member has applied; -1 when unknown. */
-    long index(String nodeId) {
+    @Override
+    public boolean reachable(String nodeId) {
+        return other(nodeId).reachable();
+    }
+
+    @Override
+    public long index(String nodeId) {
         OtherController other = others.get(nodeId);
         return nodeId.equals(self)
                 ? replica.state().index()

@@ -58,7 +58,7 @@ final class Membership {
     private static final Duration CATCH_UP = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(50);
 
-    private final MemberCluster cluster;
+    private final MemberStates cluster;
     private final ReplicatedLog log;
     private final ArteryPeers peers;
     private final Joining joining;
@@ -69,7 +69,7 @@ final class Membership {
     private final Map<String, Addition> adding = new ConcurrentHashMap<>();
 
     Membership(
-            MemberCluster cluster,
+            MemberStates cluster,
             ReplicatedLog log,
             ArteryPeers peers,
             Joining joining,
@@ -374,7 +374,7 @@ final class Membership {
     /** Completes when a member shows that it runs with its log. */
     private CompletionStage<Void> reports(String nodeId) {
         return until(
-                () -> nodeId.equals(cluster.self()) || cluster.other(nodeId).reachable(),
+                () -> nodeId.equals(cluster.self()) || cluster.reachable(nodeId),
                 () -> new ModelException(
                         ModelException.Kind.INVALID,
                         "controller '" + nodeId
@@ -432,7 +432,7 @@ final class Membership {
                     .thenCompose(done -> atLeader(change));
         }
         // Afterwards it is no member, and nothing is known of it.
-        boolean reachable = cluster.other(nodeId).reachable();
+        boolean reachable = cluster.reachable(nodeId);
         return replace(nodeId, Stream.empty())
                 .thenCompose(done -> reachable ? dismiss(nodeId) : CompletableFuture.completedFuture(null))
                 .thenCompose(told -> {
@@ -476,7 +476,7 @@ final class Membership {
         return othersThan(cluster.self())
                 .filter(Member::voter)
                 .map(Member::nodeId)
-                .filter(id -> cluster.other(id).reachable())
+                .filter(cluster::reachable)
                 .max(Comparator.comparingLong(cluster::index));
     }
 

@@ -86,7 +86,7 @@ final class OtherController {
     }
 
     /** Whether a beat comes from another process than the last one. */
-    boolean startedAnew(long sendersRun) {
+    boolean restarted(long sendersRun) {
         return run != 0 && run != sendersRun;
     }
 
@@ -96,12 +96,12 @@ final class OtherController {
         ended = false;
         applied = nowApplied;
         differs = nowDiffers;
-        boolean anew = !reachable || run != sendersRun;
-        if (anew) {
+        boolean reconnected = !reachable || run != sendersRun;
+        if (reconnected) {
             joined = Optional.of(Instant.now());
         }
         run = sendersRun;
-        return anew;
+        return reconnected;
     }
 
     /** Begins a new stream of messages. */

@@ -72,7 +72,7 @@ public final class RatisLog implements ReplicatedLog {
     private final RaftServer server;
     private final RaftGroupId groupId;
     private final ModelStateMachine stateMachine;
-    private final CommitNotifier news;
+    private final CommitNotifier notifier;
     private final Optional<EarlyElection> endedLeader;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -83,12 +83,12 @@ public final class RatisLog implements ReplicatedLog {
             RaftServer server,
             RaftGroupId groupId,
             ModelStateMachine stateMachine,
-            CommitNotifier news,
+            CommitNotifier notifier,
             Optional<EarlyElection> endedLeader) {
         this.server = server;
         this.groupId = groupId;
         this.stateMachine = stateMachine;
-        this.news = news;
+        this.notifier = notifier;
         this.endedLeader = endedLeader;
         this.silentMillis =
                 RaftServerConfigKeys.Rpc.timeoutMax(server.getProperties()).toLong(TimeUnit.MILLISECONDS);
@@ -115,9 +115,9 @@ public final class RatisLog implements ReplicatedLog {
         });
         LogTail.repair(folder.segments());
         RaftGroupId groupId = RaftGroupId.valueOf(folder.requireLogId());
-        CommitNotifier news = new CommitNotifier();
+        CommitNotifier notifier = new CommitNotifier();
         ModelStateMachine stateMachine =
-                new ModelStateMachine(replica, settings.snapshots(), snapshotWriter, listener, news::now);
+                new ModelStateMachine(replica, settings.snapshots(), snapshotWriter, listener, notifier::now);
         RaftServer server = null;
         try {
             VoteFile.repair(folder);
@@ -132,7 +132,7 @@ public final class RatisLog implements ReplicatedLog {
                     .setGroup(RaftGroup.valueOf(groupId, firstMembers(settings, folder.origin())))
                     .setStateMachineRegistry(group -> stateMachine)
                     .setProperties(RatisProperties.of(settings, folder.raftDir()))
-                    .setParameters(ArteryRpcType.parameters(peers, news))
+                    .setParameters(ArteryRpcType.parameters(peers, notifier))
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
             server.start();
@@ -140,7 +140,7 @@ public final class RatisLog implements ReplicatedLog {
                     ? Optional.empty()
                     : Optional.of(new EarlyElection(
                             server, groupId, peers, settings.timing().electionMin()));
-            return new RatisLog(server, groupId, stateMachine, news, endedLeader);
+            return new RatisLog(server, groupId, stateMachine, notifier, endedLeader);
         } catch (IOException | RuntimeException e) {
             RaftLogException reason = e instanceof RaftLogException known
                     ? known
@@ -226,7 +226,7 @@ public final class RatisLog implements ReplicatedLog {
     public CompletionStage<Outcome> append(byte[] entry) {
         RaftClientRequest request =
                 request(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)), RaftClientRequest.writeRequestType());
-        news.withNextEntry();
+        notifier.withNextEntry();
         try {
             return server.submitClientRequestAsync(request).thenApply(RatisLog::outcome);
         } catch (IOException | RuntimeException e) {
@@ -237,7 +237,7 @@ public final class RatisLog implements ReplicatedLog {
 
     @Override
     public void noEntryFollows() {
-        news.now();
+        notifier.now();
     }
 
     private RaftClientRequest request(Message message, RaftClientRequest.Type type) {

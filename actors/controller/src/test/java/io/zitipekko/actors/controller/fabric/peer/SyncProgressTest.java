@@ -2,8 +2,8 @@ package io.zitipekko.actors.controller.fabric.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import io.zitipekko.actors.controller.fabric.peer.SyncProgress.State;
+import org.junit.jupiter.api.Test;
 
 class SyncProgressTest {
     private static final long START = 1_000;

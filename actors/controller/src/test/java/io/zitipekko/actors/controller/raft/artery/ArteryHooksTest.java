@@ -3,31 +3,31 @@ package io.zitipekko.actors.controller.raft.artery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.zitipekko.transport.tls.UnprovedPeers;
-import org.junit.jupiter.api.Test;
-import io.zitipekko.transport.identity.SpiffeId;
-import java.net.Socket;
-import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
+import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.fleet.MemberIdentities;
-import java.util.List;
-import java.net.InetAddress;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.SpiffeId;
+import io.zitipekko.transport.tls.UnprovedPeers;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
-import com.typesafe.config.ConfigFactory;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.BootstrapSetup;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.setup.ActorSystemSetup;
-import org.apache.pekko.actor.typed.ActorSystem;
-import java.net.ServerSocket;
-import java.net.SocketException;
 import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** These hooks rely on how Pekko uses its TLS engines. If a new version of Pekko changes that, these tests fail. */
 class ArteryHooksTest {
@@ -43,12 +43,19 @@ class ArteryHooksTest {
 
     private ActorSystem<Void> start(String name, SilentControllers silent, Duration handshakeLimit) {
         Identity identity = MemberIdentities.identity(SpiffeId.controller(MemberIdentities.TRUST_DOMAIN, name));
-        ArteryTls tls = ArteryTls.of(() -> identity, MemberIdentities.TRUST_DOMAIN, new RemovedMembers(), silent, new UnprovedPeers(), new HandshakeLimit(handshakeLimit));
+        ArteryTls tls = ArteryTls.of(
+                () -> identity,
+                MemberIdentities.TRUST_DOMAIN,
+                new RemovedMembers(),
+                silent,
+                new UnprovedPeers(),
+                new HandshakeLimit(handshakeLimit));
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 "ziti",
                 ActorSystemSetup.create(
-                        BootstrapSetup.create(ConfigFactory.parseString("""
+                        BootstrapSetup.create(ConfigFactory.parseString(
+                                        """
                                         pekko.actor.provider = remote
                                         pekko.remote.artery.transport = tls-tcp
                                         pekko.remote.artery.advanced.shutdown-flush-timeout = 10ms
@@ -62,7 +69,11 @@ class ArteryHooksTest {
     }
 
     private static CompletableFuture<Object> ask(ActorSystem<Void> from, int port) {
-        return Patterns.ask(from.classicSystem().actorSelection("pekko://ziti@127.0.0.1:" + port + "/user"), new Identify(""), PATIENCE).toCompletableFuture();
+        return Patterns.ask(
+                        from.classicSystem().actorSelection("pekko://ziti@127.0.0.1:" + port + "/user"),
+                        new Identify(""),
+                        PATIENCE)
+                .toCompletableFuture();
     }
 
     @Test
@@ -97,6 +108,8 @@ class ArteryHooksTest {
         ask(first, port).join();
 
         assertThat(atSecond.isWatched("n1")).as("the request").isTrue();
-        assertThat(atFirst.isWatched("n2")).as("the answer, on a connection of its own").isTrue();
+        assertThat(atFirst.isWatched("n2"))
+                .as("the answer, on a connection of its own")
+                .isTrue();
     }
 }

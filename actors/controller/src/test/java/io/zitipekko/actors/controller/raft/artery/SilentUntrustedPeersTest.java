@@ -44,7 +44,8 @@ class SilentUntrustedPeersTest {
                 MemberIdentities.TRUST_DOMAIN,
                 new RemovedMembers(),
                 new SilentControllers(),
-                new UnprovedPeers(2), new HandshakeLimit(HandshakeLimit.DEFAULT));
+                new UnprovedPeers(2),
+                new HandshakeLimit(HandshakeLimit.DEFAULT));
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 "ziti",

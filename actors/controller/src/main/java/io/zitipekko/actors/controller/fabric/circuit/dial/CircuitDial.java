@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param clientId id in events and in the API: a session, identity or router id
  * @param clientTag value of the tag {@code clientId}; empty for no tag
  * @param identity the proved identity of the dialer; empty if a router requests the circuit without an identity
- * @param right right of the dialer's session, which must last as long as the circuit; empty if the router itself dials
+ * @param access access of the dialer's session, which must last as long as the circuit; empty if the router itself dials
  * @param requestedId requested id of the circuit; empty for a new one
  */
 public record CircuitDial(
@@ -30,7 +30,7 @@ public record CircuitDial(
         String clientId,
         String clientTag,
         Optional<IdentityId> identity,
-        Optional<SessionAccess> right,
+        Optional<SessionAccess> access,
         Optional<CircuitId> requestedId) {
 
     public Parties parties() {
@@ -71,7 +71,7 @@ public record CircuitDial(
         fields.put("circuitId", circuit.value());
         fields.put("serviceId", service.id().value());
         fields.put("attemptNumber", Integer.toString(attempt + 1));
-        right.ifPresent(by -> {
+        access.ifPresent(by -> {
             fields.put("apiSessionId", by.apiSessionId().value());
             if (by instanceof StoredAccess stored) {
                 fields.put("sessionId", stored.session().value());

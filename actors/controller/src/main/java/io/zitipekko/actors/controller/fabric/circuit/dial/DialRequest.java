@@ -1,15 +1,15 @@
 package io.zitipekko.actors.controller.fabric.circuit.dial;
 
-import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.actors.controller.fabric.PeerView;
-import java.util.Optional;
-import io.zitipekko.transport.channel.Lane;
-import io.zitipekko.transport.edge.EdgeErrorCode;
-import java.time.Duration;
-import io.zitipekko.actors.dial.DialRetry;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
-import io.zitipekko.transport.xgress.CircuitId;
+import io.zitipekko.actors.dial.DialRetry;
+import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.edge.EdgeErrorCode;
+import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.xgress.CircuitId;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A router's request for a circuit, until it is answered. A controller in an HA cluster may lack something that the
@@ -55,7 +55,10 @@ public final class DialRequest {
     /** @param asksOthers whether the router tries another controller when it is told to. OpenZiti's routers do not */
     static Optional<DialRetry> selectionRetry(PeerView others, boolean asksOthers) {
         if (others.settling()) {
-            return Optional.of(asksOthers && others.mayDoMore() ? DialRetry.ANOTHER_CONTROLLER_MAY_KNOW : DialRetry.CONTROLLER_SYNCING);
+            return Optional.of(
+                    asksOthers && others.mayDoMore()
+                            ? DialRetry.ANOTHER_CONTROLLER_MAY_KNOW
+                            : DialRetry.CONTROLLER_SYNCING);
         }
         // A controller that was suspended also needs a moment to notice that it is behind.
         return others.present() ? Optional.of(DialRetry.TERMINATOR_NOT_REPLICATED) : Optional.empty();
@@ -73,11 +76,14 @@ public final class DialRequest {
 
     /** Refuses a dial that was not admitted. Permissions depend on the model, not on the routers within reach. */
     public void refuse(CircuitAdmission.Refused refused) {
-        reply(CircuitReply.last(CircuitReply.failure(message, refused.code(), refused.hint(), refused.text(), ""), others.upToDate()));
+        reply(CircuitReply.last(
+                CircuitReply.failure(message, refused.code(), refused.hint(), refused.text(), ""), others.upToDate()));
     }
 
     /** Answers that the circuit could not be built. */
     public void fail(CircuitId circuit, EdgeErrorCode code, RetryHint hint, CircuitFailure failure) {
-        reply(CircuitReply.last(CircuitReply.failure(message, code, hint, failure.text(), circuit.value()), !failure.isOfKnowledge() || !others.mayDoMore()));
+        reply(CircuitReply.last(
+                CircuitReply.failure(message, code, hint, failure.text(), circuit.value()),
+                !failure.isOfKnowledge() || !others.mayDoMore()));
     }
 }

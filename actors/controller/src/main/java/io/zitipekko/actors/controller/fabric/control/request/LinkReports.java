@@ -29,12 +29,12 @@ public final class LinkReports implements ControlRequests.Subject {
     private static final String QUEUE_TIME = ".queue_time";
 
     private final ActorRef<Links.Command> links;
-    private final Consumer<MetricsMessage> measurements;
+    private final Consumer<MetricsMessage> onMetrics;
 
-    /** @param measurements receives routers' reports of their measurements; must not block */
-    public LinkReports(ActorRef<Links.Command> links, Consumer<MetricsMessage> measurements) {
+    /** @param onMetrics receives routers' reports of their metrics; must not block */
+    public LinkReports(ActorRef<Links.Command> links, Consumer<MetricsMessage> onMetrics) {
         this.links = links;
-        this.measurements = measurements;
+        this.onMetrics = onMetrics;
     }
 
     @Override
@@ -80,7 +80,7 @@ public final class LinkReports implements ControlRequests.Subject {
         if (!metrics.getSourceId().equals(router.id().value())) {
             return;
         }
-        measurements.accept(metrics);
+        onMetrics.accept(metrics);
         Map<LinkId, Duration> latencies = new HashMap<>();
         metrics.getHistogramsMap().forEach((name, histogram) -> {
             String id = name.startsWith(PREFIX)

@@ -2,16 +2,17 @@ package io.zitipekko.actors.controller.fabric.circuit.dial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.controller.status.RouterStatus;
-import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.controller.fabric.PeerView;
-import java.util.Optional;
+import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.dial.DialRetry;
+import io.zitipekko.actors.model.id.RouterId;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DialRequestTest {
-    private record Others(boolean present, boolean settling, boolean mayDoMore, boolean followed, boolean upToDate) implements PeerView {
+    private record Others(boolean present, boolean settling, boolean mayDoMore, boolean followed, boolean upToDate)
+            implements PeerView {
         @Override
         public void whenSure(Runnable decision) {
             throw new UnsupportedOperationException();
@@ -29,7 +30,10 @@ class DialRequestTest {
     }
 
     @ParameterizedTest
-    @CsvSource(useHeadersInDisplayName = true, textBlock = """
+    @CsvSource(
+            useHeadersInDisplayName = true,
+            textBlock =
+                    """
             ha,    settling, others may do more, router asks others, retry
             false, false,    false,              true,
             true,  false,    false,              true,               TERMINATOR_NOT_REPLICATED
@@ -38,7 +42,9 @@ class DialRequestTest {
             true,  true,     true,               false,              CONTROLLER_SYNCING
             true,  true,     true,               true,               ANOTHER_CONTROLLER_MAY_KNOW
             """)
-    void aDialWithoutATerminatorWaitsOnlyForWhatTheControllerMayLack(boolean ha, boolean settling, boolean mayDoMore, boolean asksOthers, DialRetry retry) {
-        assertThat(DialRequest.selectionRetry(new Others(ha, settling, mayDoMore, true, true), asksOthers)).isEqualTo(Optional.ofNullable(retry));
+    void aDialWithoutATerminatorWaitsOnlyForWhatTheControllerMayLack(
+            boolean ha, boolean settling, boolean mayDoMore, boolean asksOthers, DialRetry retry) {
+        assertThat(DialRequest.selectionRetry(new Others(ha, settling, mayDoMore, true, true), asksOthers))
+                .isEqualTo(Optional.ofNullable(retry));
     }
 }
