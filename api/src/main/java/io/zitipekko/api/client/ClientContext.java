@@ -44,6 +44,7 @@ public record ClientContext(ApiContext api, SessionServices sessions, FabricDire
                         .orElseThrow(() -> ApiErrors.unauthorized(List.of(Challenge.INVALID_BEARER)))
                 : sessions.apiSessions()
                         .find(caller.apiSessionId())
+                        .map(session -> session.usedAt(request.now()))
                         .orElseThrow(() -> ApiErrors.unauthorized(List.of(Challenge.INVALID_SESSION)));
     }
 }

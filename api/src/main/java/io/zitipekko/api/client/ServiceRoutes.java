@@ -1,7 +1,7 @@
 package io.zitipekko.api.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.controller.posture.ReportedPostures;
+import io.zitipekko.actors.controller.posture.ReportedDevice;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
@@ -102,10 +102,10 @@ final class ServiceRoutes {
     private PostureQueries.Asker asker(RequestContext request, AuthenticatedSession session, ModelView view) {
         if (session.access().isPresent()) {
             DeviceState device = context.sessions()
-                    .postures()
-                    .reported()
-                    .device(session.session().id())
-                    .map(ReportedPostures.Device::state)
+                    .identities()
+                    .snapshots()
+                    .device(session.identity().id(), session.session().id())
+                    .map(ReportedDevice::state)
                     .orElse(DeviceState.SILENT);
             return new PostureQueries.Asker(
                     session.identity().id(),

@@ -2,6 +2,7 @@ package io.zitipekko.api.http;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.pattern.TooSlowException;
 import io.zitipekko.api.http.answer.ApiError;
@@ -256,6 +257,9 @@ public final class RequestPipeline {
         }
         if (cause instanceof EnrollmentException refusal) {
             return ApiErrors.of(refusal);
+        }
+        if (cause instanceof BoundedWork.Overloaded) {
+            return ApiErrors.tooManyRequests();
         }
         if (cause instanceof TooSlowException) {
             return ApiErrors.timeout().because("UNHANDLED", String.valueOf(cause.getMessage()));

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.controller.posture.FailedServiceRequest;
+import io.zitipekko.actors.controller.posture.PostureResponse;
+import io.zitipekko.actors.model.entity.DeviceState;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.id.ApiSessionId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.management.ManagementWorld.Answer;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -63,6 +70,35 @@ class ManagementApiTest {
                         .get("method")
                         .asText())
                 .isEqualTo("ott");
+    }
+
+    @Test
+    void postureDataAndFailedRequestsComeFromTheActorOfTheIdentity() {
+        IdentityId id =
+                new IdentityId(world.post("identities", "{\"name\":\"laptop\",\"type\":\"Default\",\"isAdmin\":false}")
+                        .id());
+        ApiSessionId session = new ApiSessionId("by-token");
+        world.identities.reportPosture(id, session, List.of(new PostureResponse.Domain("check", "corp.example")));
+        world.identities.refused(
+                id,
+                new FailedServiceRequest(
+                        Instant.now(),
+                        session,
+                        new ServiceId("s"),
+                        "payroll",
+                        PolicyType.DIAL,
+                        DeviceState.SILENT,
+                        List.of()));
+
+        assertThat(world.get("identities/" + id + "/posture-data")
+                        .data()
+                        .at("/domain/domain")
+                        .asText())
+                .isEqualTo("corp.example");
+        assertThat(world.get("identities/" + id + "/failed-service-requests")
+                        .data()
+                        .findValuesAsText("serviceName"))
+                .containsExactly("payroll");
     }
 
     /** Pulumi's provider then takes over the existing identity. */

@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
 import io.zitipekko.actors.controller.session.SessionServices;
@@ -93,6 +94,7 @@ public final class ManagementWorld implements AutoCloseable {
     private final SharedTlsListener listener;
     private final HttpClient http;
     private final String adminToken;
+    final LiveIdentities identities;
     private final SigningKey signingKey;
 
     public ManagementWorld() {
@@ -138,6 +140,7 @@ public final class ManagementWorld implements AutoCloseable {
                         })),
                 events,
                 Clock.systemUTC());
+        identities = sessions.identities();
         ApiContext api = new ApiContext(
                 kit.system(),
                 ApiSettings.of("v2.1.0", "localhost:1280"),

@@ -110,8 +110,8 @@ final class OidcWorld implements AutoCloseable {
         SessionServices sessions =
                 SessionServices.start(kit.system(), model, ControllerCluster.alone("test"), settings, events, clock);
         passwords = sessions.passwords();
-        OidcServices oidc = OidcServices.start(
-                kit.system(), model, settings, TokenDurations.DEFAULT, sessions, () -> List.of(leaf), events, clock);
+        OidcServices oidc =
+                OidcServices.of(model, settings, TokenDurations.DEFAULT, sessions, () -> List.of(leaf), events, clock);
         // The port is known once the listener has one, and the issuers are those of that port.
         AtomicReference<Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>>> answers = new AtomicReference<>();
         listener = SharedTlsListener.bind(

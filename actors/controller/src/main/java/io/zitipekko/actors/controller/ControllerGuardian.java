@@ -23,9 +23,12 @@ import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -130,15 +133,8 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             SessionSettings sessionSettings = sessionSettings(keys, model);
             SessionServices sessions =
                     SessionServices.start(getContext().getSystem(), model, cluster, sessionSettings, events, clock);
-            OidcServices oidc = OidcServices.start(
-                    getContext().getSystem(),
-                    model,
-                    sessionSettings,
-                    settings.tokens(),
-                    sessions,
-                    keys::certificates,
-                    events,
-                    clock);
+            OidcServices oidc = OidcServices.of(
+                    model, sessionSettings, settings.tokens(), sessions, keys::certificates, events, clock);
             OpenEnrollments enrollments = new OpenEnrollments(
                     settings.nodeId(),
                     model,
@@ -167,7 +163,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             Running running = new Running(
                     new ControllerContext(settings, model, cluster, fabric.directory(), sessions, oidc, events, clock),
                     control,
-                    watchParts());
+                    watchParts(sessions.identities().supervisor()));
             fabric.ready().thenRun(() -> started.complete(running));
             return this;
         } catch (RuntimeException e) {
@@ -177,9 +173,11 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
     }
 
     /** Completes with the name of a part that is stuck. */
-    private CompletionStage<String> watchParts() {
-        getContext().getChildren().forEach(getContext()::watch);
-        ActorWatchdog watch = new ActorWatchdog(getContext().getChildren());
+    private CompletionStage<String> watchParts(ActorRef<?> identities) {
+        List<ActorRef<?>> parts = new ArrayList<>(getContext().getChildren());
+        parts.add(identities);
+        parts.forEach(getContext()::watch);
+        ActorWatchdog watch = new ActorWatchdog(parts);
         // In the scheduler's own thread, because stuck actors may hold all others.
         getContext()
                 .getSystem()

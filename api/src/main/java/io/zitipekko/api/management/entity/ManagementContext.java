@@ -3,10 +3,10 @@ package io.zitipekko.api.management.entity;
 import io.zitipekko.actors.controller.enrollment.EnrollmentTokens;
 import io.zitipekko.actors.controller.enrollment.Enrollments;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
-import io.zitipekko.actors.controller.posture.Postures;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.session.token.TokenRevocations;
@@ -27,7 +27,7 @@ public record ManagementContext(
         ApiSessions apiSessions,
         TokenSessions tokenSessions,
         TokenRevocations revocations,
-        Postures postures,
+        LiveIdentities identities,
         Enrollments enrollments,
         EnrollmentTokens tokens,
         PasswordHashing passwords,
@@ -41,7 +41,7 @@ public record ManagementContext(
                 sessions.apiSessions(),
                 sessions.tokenSessions(),
                 sessions.revocations(),
-                sessions.postures(),
+                sessions.identities(),
                 sessions.enrollments(),
                 sessions.enrollmentTokens(),
                 sessions.passwords(),

@@ -2,17 +2,16 @@ package io.zitipekko.api.management.identity;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.identity.IdentityStatus;
+import io.zitipekko.actors.controller.posture.ReportedDevice;
 import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.PostureData;
 import io.zitipekko.actors.model.policy.PostureAccess;
-import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.api.entity.Shapes;
-import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.RequestContext;
@@ -25,6 +24,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,20 +44,28 @@ public final class IdentityPosture {
     }
 
     public void addTo(ApiRoutes.Builder routes) {
-        routes.get(IDENTITY + "posture-data", READ, ApiHandler.direct(this::data))
-                .get(IDENTITY + "failed-service-requests", READ, ApiHandler.direct(this::failures));
+        routes.get(IDENTITY + "posture-data", READ, request -> withStatus(request, this::data))
+                .get(
+                        IDENTITY + "failed-service-requests",
+                        READ,
+                        request -> withStatus(request, (identity, status) -> failures(status)));
     }
 
-    private ApiResponse failures(RequestContext request) {
+    private CompletionStage<ApiResponse> withStatus(
+            RequestContext request, BiFunction<Identity, IdentityStatus, ApiResponse> answer) {
         Identity identity = IdentityLookup.existing(context.model().view(), request.variable("id"));
+        return context.identities().status(identity.id()).thenApply(status -> answer.apply(identity, status));
+    }
+
+    private static ApiResponse failures(IdentityStatus status) {
         ArrayNode out = Json.array();
-        context.postures().failures(identity.id()).forEach(failure -> out.add(FailureJson.of(failure)));
+        status.refusals().forEach(failure -> out.add(FailureJson.of(failure)));
         return ApiResponse.ok(out);
     }
 
-    private ApiResponse data(RequestContext request) {
+    private ApiResponse data(Identity identity, IdentityStatus status) {
         ModelView view = context.model().view();
-        Identity identity = IdentityLookup.existing(view, request.variable("id"));
+
         List<PostureData> devices = new ArrayList<>(view.findAll(
                 PostureAnswers.TYPE, PostureAnswers.BY_IDENTITY, identity.id().value()));
         devices.sort(Comparator.comparing(data -> data.meta().updatedAt()));
@@ -65,13 +75,17 @@ public final class IdentityPosture {
         List<String> addresses = null;
         Map<String, PostureData.Answer> answers = new LinkedHashMap<>();
         Map<String, DeviceState.RunningProcess> processes = new LinkedHashMap<>();
-        for (PostureData data : devices) {
-            DeviceState device = data.device();
+        devices.forEach(data -> answers.putAll(data.answers()));
+        // The reports of sessions with access tokens have no time, so the stored answers take precedence.
+        List<DeviceState> states = Stream.concat(
+                        status.devices().stream().map(ReportedDevice::state),
+                        devices.stream().map(PostureData::device))
+                .toList();
+        for (DeviceState device : states) {
             os = device.os() == null ? os : device.os();
             domain = device.domain() == null ? domain : device.domain();
             addresses = device.macAddresses().isEmpty() ? addresses : device.macAddresses();
             processes.putAll(device.processes());
-            answers.putAll(data.answers());
         }
         answer(out.putObject("os"), answers.get(PostureCheck.OperatingSystems.TYPE_ID))
                 .put("type", os == null ? null : os.type())
@@ -87,7 +101,7 @@ public final class IdentityPosture {
                 .put("isRunning", process.isRunning())
                 .put("binaryHash", process.hash())
                 .set("signerFingerprints", Shapes.texts(process.signerFingerprints())));
-        sessions(out.putObject("apiSessionPostureData"), identity, view);
+        sessions(out.putObject("apiSessionPostureData"), identity, status, view);
         return ApiResponse.ok(out);
     }
 
@@ -97,24 +111,21 @@ public final class IdentityPosture {
                 .put("timedOut", false);
     }
 
-    private static void sessions(ObjectNode out, Identity identity, ModelView view) {
-        view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.id().value()).stream()
-                .limit(PostureAnswers.MAX_DEVICES)
-                .map(ApiSession::id)
-                .forEach(id -> {
-                    DeviceState device = PostureAccess.device(view, id);
-                    ObjectNode session = out.putObject(id.value());
-                    session.putObject("mfa")
-                            .put("apiSessionId", id.value())
-                            .put("passedMfa", device.passedMfaAt() != null)
-                            .put("passedAt", date(device.passedMfaAt()))
-                            .putNull("passedOnWake")
-                            .putNull("passedOnUnlock");
-                    session.putObject("endpointState")
-                            .put("wokenAt", date(device.wokenAt()))
-                            .put("unlockedAt", date(device.unlockedAt()));
-                    session.set("sdkInfo", Json.tree(identity.sdkInfo()));
-                });
+    private static void sessions(ObjectNode out, Identity identity, IdentityStatus status, ModelView view) {
+        status.lastUsed().keySet().stream().limit(PostureAnswers.MAX_DEVICES).forEach(id -> {
+            DeviceState device = PostureAccess.device(view, id);
+            ObjectNode session = out.putObject(id.value());
+            session.putObject("mfa")
+                    .put("apiSessionId", id.value())
+                    .put("passedMfa", device.passedMfaAt() != null)
+                    .put("passedAt", date(device.passedMfaAt()))
+                    .putNull("passedOnWake")
+                    .putNull("passedOnUnlock");
+            session.putObject("endpointState")
+                    .put("wokenAt", date(device.wokenAt()))
+                    .put("unlockedAt", date(device.unlockedAt()));
+            session.set("sdkInfo", Json.tree(identity.sdkInfo()));
+        });
     }
 
     static @Nullable String date(@Nullable Instant at) {

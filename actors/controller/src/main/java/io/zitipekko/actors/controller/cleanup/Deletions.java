@@ -1,12 +1,16 @@
 package io.zitipekko.actors.controller.cleanup;
 
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.pekko.actor.Cancellable;
@@ -34,7 +38,7 @@ public final class Deletions<M> {
     /** The planned retry. A new batch cancels it. */
     private @Nullable Cancellable retry;
 
-    /** @param what names the deleted things in the log */
+    /** @param what names the changes in the log */
     public Deletions(ActorContext<M> context, Model model, String what) {
         this.context = context;
         this.model = model;
@@ -75,10 +79,22 @@ public final class Deletions<M> {
             return true;
         }
         if (warning.isDue()) {
-            context.getLog().warn("could not delete {}, retrying: {}", what, cause.toString());
+            context.getLog().warn("could not write {}, retrying: {}", what, cause.toString());
         }
         retry = context.scheduleOnce(RETRY, context.getSelf(), again);
         return false;
+    }
+
+    /**
+     * Deletes dependants first. An earlier deletion of the same proposal would remove them, and their own deletion
+     * would then fail.
+     */
+    public static List<Change> dependantsFirst(Collection<Change> batch) {
+        List<EntityType<?>> kinds = EntityTypes.all();
+        return batch.stream()
+                .sorted(Comparator.comparing((Change change) -> kinds.indexOf(change.type()))
+                        .reversed())
+                .toList();
     }
 
     private void cancelRetry() {

@@ -9,7 +9,6 @@ import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.actors.model.type.Orphans;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -63,7 +62,7 @@ public final class OrphanReaper extends AbstractBehavior<OrphanReaper.Command> {
     private OrphanReaper(ActorContext<Command> context, TimerScheduler<Command> timers, Model model) {
         super(context);
         this.model = model;
-        this.deletions = new Deletions<>(context, model, "orphans of deleted entities");
+        this.deletions = new Deletions<>(context, model, "the deletion of orphans");
         this.subscription = model.subscribe(commit -> follow(commit, context));
         timers.startTimerWithFixedDelay(new Sweep(), Duration.ZERO, SWEEP_EVERY);
     }
@@ -155,21 +154,9 @@ public final class OrphanReaper extends AbstractBehavior<OrphanReaper.Command> {
             }
         }
         if (!batch.isEmpty()) {
-            deletions.propose(dependantsFirst(batch), Removed::new);
+            deletions.propose(Deletions.dependantsFirst(batch), Removed::new);
         }
         return this;
-    }
-
-    /**
-     * Deletes dependants first. An earlier deletion of the same proposal would remove them, and their own deletion
-     * would then fail.
-     */
-    private static List<Change> dependantsFirst(Set<Change> batch) {
-        List<EntityType<?>> kinds = EntityTypes.all();
-        return batch.stream()
-                .sorted(Comparator.comparing((Change change) -> kinds.indexOf(change.type()))
-                        .reversed())
-                .toList();
     }
 
     private Behavior<Command> onRemoved(Removed message) {

@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
+import io.zitipekko.actors.controller.login.LoginAttempts;
 import io.zitipekko.actors.controller.login.NetworkCa;
-import io.zitipekko.actors.controller.login.password.PasswordAttempts;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordRules;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -44,7 +44,7 @@ public final class AuthenticatorRenewals {
     private final Model model;
     private final NetworkCa authority;
     private final PasswordHashing passwords;
-    private final PasswordAttempts attempts;
+    private final LoginAttempts attempts;
     private final BoundedWork signing;
     private final InstantSource clock;
 
@@ -52,7 +52,7 @@ public final class AuthenticatorRenewals {
             Model model,
             NetworkCa authority,
             PasswordHashing passwords,
-            PasswordAttempts attempts,
+            LoginAttempts attempts,
             BoundedWork signing,
             InstantSource clock) {
         this.model = model;
@@ -207,8 +207,8 @@ public final class AuthenticatorRenewals {
             return CompletableFuture.failedFuture(
                     new EnrollmentException(Code.COULD_NOT_VALIDATE, broken.get(), "password", null));
         }
-        return attempts.attempt(authenticator.id(), currentPassword)
-                .thenCompose(outcome -> outcome == PasswordAttempts.Outcome.RIGHT
+        return attempts.password(authenticator.id(), currentPassword)
+                .thenCompose(outcome -> outcome == LoginAttempts.Outcome.RIGHT
                         ? passwords.hash(username, password)
                         : CompletableFuture.failedFuture(new EnrollmentException(
                                 Code.UNAUTHORIZED, "the current password is wrong", "currentPassword", null)))

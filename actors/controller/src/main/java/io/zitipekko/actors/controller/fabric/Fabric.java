@@ -5,7 +5,6 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.apisession.DevicePosturePublisher;
-import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.controller.fabric.circuit.dial.DialCounts;
@@ -28,6 +27,7 @@ import io.zitipekko.actors.controller.fabric.datamodel.ExpectedDataModel;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.peer.FabricSharing;
 import io.zitipekko.actors.controller.fleet.Invitation;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Model;
@@ -75,7 +75,7 @@ public record Fabric(
         CircuitRelay relay = new CircuitRelay(state);
         RouterRelay routerRelay = new RouterRelay(state);
         Invitation invitation = new Invitation();
-        IdentityConnections connections = new IdentityConnections(events, clock);
+        LiveIdentities connections = sessions.identities();
         ActorRef<Circuits.Command> circuits = context.spawn(
                 Circuits.create(state, sessions.dialAuthorizer(), id -> state.terminators()
                         .invalidate(id, clock)),
@@ -86,7 +86,7 @@ public record Fabric(
         ActorRef<ApiSessionPublisher.Command> apiSessions =
                 context.spawn(ApiSessionPublisher.create(model, sessions.serviceSessionTokens()), "api-sessions");
         ActorRef<DevicePosturePublisher.Command> postures = context.spawn(
-                DevicePosturePublisher.create(state, sessions.postures().reported()), "device-postures");
+                DevicePosturePublisher.create(state, sessions.identities().snapshots()), "device-postures");
         ActorRef<Routers.Command> routers = context.spawn(
                 Routers.create(
                         state,

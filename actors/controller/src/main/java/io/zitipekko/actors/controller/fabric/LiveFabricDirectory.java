@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
+import io.zitipekko.actors.controller.fabric.FabricDirectory.Inspection;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
@@ -12,6 +12,7 @@ import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
@@ -60,7 +61,7 @@ final class LiveFabricDirectory implements FabricDirectory {
     private final FabricState state;
     private final CircuitRelay relay;
     private final RouterRelay routers;
-    private final IdentityConnections connections;
+    private final LiveIdentities connections;
     private final ActorRef<Links.Command> links;
     private final ExpectedDataModel dataModel;
     private final ControlTaps taps;
@@ -70,7 +71,7 @@ final class LiveFabricDirectory implements FabricDirectory {
             FabricState state,
             CircuitRelay relay,
             RouterRelay routers,
-            IdentityConnections connections,
+            LiveIdentities connections,
             ActorRef<Links.Command> links,
             ExpectedDataModel dataModel) {
         this.system = system;
@@ -169,7 +170,7 @@ final class LiveFabricDirectory implements FabricDirectory {
 
     @Override
     public boolean isConnected(IdentityId identity) {
-        return connections.isConnected(identity);
+        return connections.snapshots().isOnline(identity);
     }
 
     @Override
@@ -264,7 +265,7 @@ final class LiveFabricDirectory implements FabricDirectory {
 
     @Override
     public Set<IdentityId> connectedIdentities(RouterId router) {
-        return connections.of(router);
+        return connections.snapshots().onlineAt(router);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.zitipekko.actors.controller.oidc;
 
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.login.CertificateLogin;
-import io.zitipekko.actors.controller.oidc.grant.RetiredTokens;
 import io.zitipekko.actors.controller.oidc.grant.TokenGrants;
 import io.zitipekko.actors.controller.oidc.grant.TokenRevoker;
 import io.zitipekko.actors.controller.oidc.login.AuthorizationRequests;
@@ -17,8 +16,6 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
 
 /**
  * The parts of a controller's OpenID provider.
@@ -38,8 +35,7 @@ public record OidcServices(
         TokenSessions sessions,
         Supplier<? extends Collection<X509Certificate>> signers) {
     /** @param sessions session services of the same controller */
-    public static OidcServices start(
-            ActorSystem<?> system,
+    public static OidcServices of(
             Model model,
             SessionSettings settings,
             TokenDurations durations,
@@ -67,8 +63,7 @@ public record OidcServices(
                         sessions.arrivals(),
                         durations,
                         sessions.certificateSigner(),
-                        system.systemActorOf(
-                                RetiredTokens.create(model, clock), "retired-refresh-tokens", Props.empty()),
+                        sessions.identities(),
                         events,
                         clock),
                 new TokenRevoker(signed, sessions.revocations()),

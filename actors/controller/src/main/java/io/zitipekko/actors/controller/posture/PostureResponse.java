@@ -72,7 +72,7 @@ public sealed interface PostureResponse {
         }
 
         /** The same answer for the executable at this path. */
-        Process at(String executable) {
+        public Process at(String executable) {
             return new Process(postureCheckId, executable, isRunning, hash, signerFingerprints);
         }
 

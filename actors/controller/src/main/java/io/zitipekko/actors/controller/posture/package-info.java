@@ -1,7 +1,4 @@
-/**
- * Posture answers of devices with legacy API sessions (protocol/05 section 9.4). Devices with access tokens send their
- * answers to routers.
- */
+/** What devices answer to posture queries (protocol/05 section 9.4), and the requests that fail because of it. */
 @NullMarked
 package io.zitipekko.actors.controller.posture;
 

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Legacy API sessions: log-in, check of tokens, activity and end. A check reads the model and a table. It takes no lock
- * and asks no actor. {@code SessionReaper} ends sessions that are unused or have lost their right. Thread-safe.
+ * Legacy API sessions: log-in, check of tokens, activity and end. A check reads the model and the
+ * snapshot of the session's actor. It takes no lock and waits for no mailbox. Thread-safe.
  */
 public interface ApiSessions {
     /**

@@ -54,6 +54,11 @@ public record AuthenticatedSession(
                 .toList();
     }
 
+    /** The same session after a use that its actor may not have published yet. */
+    public AuthenticatedSession usedAt(Instant at) {
+        return new AuthenticatedSession(session, identity, at, timeout, authQueries, access);
+    }
+
     /** The end of the session if it is not used until then. */
     public Instant expiresAt() {
         return lastActivityAt.plus(timeout);

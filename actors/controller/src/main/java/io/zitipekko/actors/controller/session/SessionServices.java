@@ -2,7 +2,6 @@ package io.zitipekko.actors.controller.session;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.controller.cleanup.LeaderWork;
-import io.zitipekko.actors.controller.cleanup.LockoutKeeper;
 import io.zitipekko.actors.controller.cleanup.OrphanReaper;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.AuthenticatorRenewals;
@@ -12,23 +11,18 @@ import io.zitipekko.actors.controller.enrollment.RouterRenewals;
 import io.zitipekko.actors.controller.enrollment.StoredEnrollments;
 import io.zitipekko.actors.controller.enrollment.TokenEnrollments;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.login.external.SignerTokens;
-import io.zitipekko.actors.controller.login.password.PasswordAttempts;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
 import io.zitipekko.actors.controller.login.totp.StoredTotpEnrollments;
-import io.zitipekko.actors.controller.posture.Postures;
-import io.zitipekko.actors.controller.posture.PreviousPostures;
-import io.zitipekko.actors.controller.session.store.ActivityTable;
 import io.zitipekko.actors.controller.session.store.PolicyDialAuthorizer;
 import io.zitipekko.actors.controller.session.store.ServiceChanges;
-import io.zitipekko.actors.controller.session.store.SessionReaper;
-import io.zitipekko.actors.controller.session.store.SharedActivity;
 import io.zitipekko.actors.controller.session.store.StoredApiSessions;
 import io.zitipekko.actors.controller.session.store.StoredServiceSessions;
 import io.zitipekko.actors.controller.session.store.StoredSessionCertificates;
@@ -55,6 +49,7 @@ import org.apache.pekko.actor.typed.Props;
  * The services of one controller for log-in, sessions and enrollment. {@link #start} needs an actor system
  * with {@code ziti-sessions.conf} in its configuration. The actors end with the system.
  *
+ * @param identities the actors of identities and API sessions
  * @param apiSessions log-in and legacy API sessions
  * @param tokenSessions API sessions of access tokens
  * @param arrivals waits for sessions that another controller has just made
@@ -81,13 +76,14 @@ import org.apache.pekko.actor.typed.Props;
  */
 @RecordBuilder
 public record SessionServices(
+        LiveIdentities identities,
         ApiSessions apiSessions,
         TokenSessions tokenSessions,
         SessionArrivals arrivals,
         OidcTokens accessTokens,
         TokenRevocations revocations,
         ServiceSessions serviceSessions,
-        Postures postures,
+        PostureReports postures,
         SessionCertificates certificates,
         SessionCertificateSigner certificateSigner,
         ServiceSessionTokens serviceSessionTokens,
@@ -130,15 +126,20 @@ public record SessionServices(
                 system.dispatchers().lookup(DispatcherSelector.fromConfig("ziti.certificate-signing")),
                 WAITING_FOR_SIGNATURES,
                 "certificate signing");
-        ActivityTable activity = new ActivityTable(clock);
-        model.subscribe(activity::forgetDeleted);
-        PreviousPostures formerAnswers = new PreviousPostures();
-        model.subscribe(formerAnswers::remember);
-        startActors(system, model, cluster, settings, activity, clock);
 
         TimeOrderedIds ids = new TimeOrderedIds(clock);
         PasswordHashing passwords = new PasswordHashing(hashing);
-        PasswordAttempts attempts = new PasswordAttempts(model, passwords, clock);
+        LiveIdentities identities = LiveIdentities.start(
+                system, model, cluster, passwords, settings.timeout(), settings.longestToken(), events, clock);
+        system.systemActorOf(
+                LeaderWork.create(
+                        cluster,
+                        Map.of(
+                                "sweeper", identities.sweeper(),
+                                "revocations", RevocationReaper.create(model, settings.longestToken(), clock),
+                                "orphans", OrphanReaper.create(model))),
+                "ziti-leader-work",
+                Props.empty());
         SessionCertificateSigner certificateSigner = new SessionCertificateSigner(settings.authority(), signing, ids);
         SignedTokens signed = new SignedTokens(settings.signingKey(), settings.trustedKeys(), clock, () -> model.view()
                 .index());
@@ -159,7 +160,7 @@ public record SessionServices(
                 new BoundedWork(
                         system.dispatchers().lookup(DispatcherSelector.blocking()), WAITING_FOR_KEYS, "JWKS fetching"),
                 clock);
-        PasswordLogin passwordLogin = new PasswordLogin(model, passwords, attempts, clock);
+        PasswordLogin passwordLogin = new PasswordLogin(model, passwords, identities, clock);
         LoginReports loginReports = new LoginReports(model, events, clock);
         ApiSessions apiSessions = new StoredApiSessions(
                 model,
@@ -167,28 +168,28 @@ public record SessionServices(
                 new CertificateLogin(settings.authority()),
                 passwordLogin,
                 externalTokens,
-                activity,
-                formerAnswers,
+                identities,
                 loginReports,
                 ids,
                 clock);
-        Postures postures = new Postures(model, settings.longestToken(), events, clock);
+
         OidcTokens accessTokens = new OidcTokens(settings.signedTokens(model, clock), settings.longestToken(), clock);
         TokenSessions tokenSessions = new TokenSessions(model, accessTokens, settings.authority(), clock);
         return SessionServicesBuilder.builder()
+                .identities(identities)
                 .apiSessions(apiSessions)
                 .tokenSessions(tokenSessions)
                 .arrivals(arrivals)
                 .accessTokens(accessTokens)
                 .revocations(new TokenRevocations(model, settings.longestToken(), clock))
-                .serviceSessions(new StoredServiceSessions(model, serviceTokens, ids, postures, events, clock))
-                .postures(postures)
+                .serviceSessions(new StoredServiceSessions(model, serviceTokens, ids, identities, events, clock))
+                .postures(new PostureReports(model, identities, clock))
                 .certificates(new StoredSessionCertificates(model, settings.authority(), certificateSigner, clock))
                 .certificateSigner(certificateSigner)
                 .serviceSessionTokens(serviceTokens)
                 .dialAuthorizer(
                         new PolicyDialAuthorizer(model, apiSessions, tokenSessions, arrivals, serviceTokens, clock))
-                .serviceChanges(new ServiceChanges(model, postures.reported(), clock))
+                .serviceChanges(new ServiceChanges(model, identities.snapshots()::devices, clock))
                 .enrollments(new StoredEnrollments(
                         model,
                         settings.authority(),
@@ -199,7 +200,7 @@ public record SessionServices(
                         clock))
                 .enrollmentTokens(enrollmentTokens)
                 .authenticatorRenewals(
-                        new AuthenticatorRenewals(model, settings.authority(), passwords, attempts, signing, clock))
+                        new AuthenticatorRenewals(model, settings.authority(), passwords, identities, signing, clock))
                 .routerRenewals(new RouterRenewals(
                         model,
                         settings.authority(),
@@ -209,38 +210,11 @@ public record SessionServices(
                 .passwords(passwords)
                 .passwordLogin(passwordLogin)
                 .loginReports(loginReports)
-                .oneTimePasswords(new StoredTotpEnrollments(model, settings.totpIssuer(), ids, clock))
+                .oneTimePasswords(new StoredTotpEnrollments(model, identities, settings.totpIssuer(), ids, clock))
                 .totpTokens(new TotpTokens(signed, settings.edgeApiAddress(), clock))
                 .externalTokens(externalTokens)
                 .tokenEnrollments(
                         new TokenEnrollments(model, externalTokens, settings.authority(), signing, ids, clock))
                 .build();
-    }
-
-    private static void startActors(
-            ActorSystem<?> system,
-            Model model,
-            ControllerCluster cluster,
-            SessionSettings settings,
-            ActivityTable activity,
-            Clock clock) {
-        system.systemActorOf(
-                LeaderWork.create(
-                        cluster,
-                        Map.of(
-                                "session-rights",
-                                SessionReaper.create(model, activity, settings.timeout(), clock),
-                                "revocations",
-                                RevocationReaper.create(model, settings.longestToken(), clock),
-                                "lockouts",
-                                LockoutKeeper.create(model, clock),
-                                "leftovers",
-                                OrphanReaper.create(model))),
-                "ziti-leader-work",
-                Props.empty());
-        system.systemActorOf(
-                SharedActivity.create(cluster, model, activity, settings.timeout(), clock),
-                "ziti-session-activity",
-                Props.empty());
     }
 }

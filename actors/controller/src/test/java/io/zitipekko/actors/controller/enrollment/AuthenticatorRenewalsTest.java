@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.login.NetworkCa;
-import io.zitipekko.actors.controller.login.password.PasswordAttempts;
 import io.zitipekko.actors.controller.session.SessionWorld;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
@@ -73,7 +72,7 @@ class AuthenticatorRenewalsTest {
                 world.model,
                 new NetworkCa("test", List.of(world.root.certificate()), signer),
                 world.sessions.passwords(),
-                new PasswordAttempts(world.model, world.sessions.passwords(), Clock.systemUTC()),
+                world.sessions.identities(),
                 new BoundedWork(Runnable::run, 1, "signing"),
                 Clock.systemUTC());
     }

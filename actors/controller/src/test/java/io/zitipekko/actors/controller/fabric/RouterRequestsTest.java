@@ -3,10 +3,10 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.control.request.EdgeReports;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -182,6 +182,10 @@ class RouterRequestsTest {
     @Test
     void publishesConnectionsUntilTheRouterDisconnects() {
         IdentityId identity = new IdentityId("someone");
+        network.model
+                .propose(Samples.proposal(Samples.put(Samples.identity("someone"))))
+                .toCompletableFuture()
+                .join();
         router.tell(
                 ControlContentType.CONNECT_EVENTS,
                 ConnectEvents.newBuilder()
@@ -201,7 +205,11 @@ class RouterRequestsTest {
     void aReportThatWaitedWhileItsRouterLeftConnectsNobody() throws Exception {
         FabricState state = ((LiveFabricDirectory) network.directory()).state();
         ConnectedRouter left = state.routers().get(new RouterId("r1")).orElseThrow();
-        IdentityConnections connections = new IdentityConnections(network.events, network.clock);
+        network.model
+                .propose(Samples.proposal(Samples.put(Samples.identity("someone"))))
+                .toCompletableFuture()
+                .join();
+        LiveIdentities connections = network.identities;
         left.close("gone");
 
         ControlRequests.of(new EdgeReports(state, null, connections, null, null, null))
@@ -219,7 +227,12 @@ class RouterRequestsTest {
                                         .build()
                                         .toByteArray()));
 
-        assertThat(connections.isConnected(new IdentityId("someone"))).isFalse();
+        assertThat(connections
+                        .status(new IdentityId("someone"))
+                        .toCompletableFuture()
+                        .join()
+                        .routers())
+                .isEmpty();
     }
 
     private RouterStatus status() {

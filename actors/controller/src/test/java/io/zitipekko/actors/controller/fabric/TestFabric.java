@@ -3,8 +3,9 @@ package io.zitipekko.actors.controller.fabric;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.RouterRenewals;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.login.NetworkCa;
-import io.zitipekko.actors.controller.posture.Postures;
+import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.AuthenticationResult;
@@ -110,6 +111,7 @@ final class TestFabric implements AutoCloseable {
     static final NetworkTuning QUICK = withCycle(Duration.ofHours(1));
 
     final TestClock clock = new TestClock();
+    final LiveIdentities identities;
     final InMemoryModel model;
     /** The model as this controller sees it. */
     final MemberModel member;
@@ -173,6 +175,15 @@ final class TestFabric implements AutoCloseable {
                 .withNetwork(tuning);
         SignedTokens signed = new SignedTokens(() -> signing, TrustedKeys.only(() -> signing), clock);
         NetworkCa network = new NetworkCa("test", List.of(authority.certificate()), authority);
+        identities = LiveIdentities.start(
+                kit.system(),
+                model,
+                cluster,
+                new PasswordHashing(new BoundedWork(Runnable::run, 1, "hashing")),
+                Duration.ofMinutes(30),
+                Duration.ofHours(1),
+                events,
+                clock);
         SessionServices sessions = SessionServicesBuilder.builder()
                 .apiSessions(new NoSessions())
                 .serviceSessionTokens(new ServiceSessionTokens(signed, "127.0.0.1:1280", clock))
@@ -193,7 +204,7 @@ final class TestFabric implements AutoCloseable {
                         return confirmation.apply(allowed);
                     }
                 })
-                .postures(new Postures(model, Duration.ofHours(1), events, clock))
+                .identities(identities)
                 .routerRenewals(new RouterRenewals(
                         model, network, new BoundedWork(Runnable::run, 10, "signing"), List::of, clock))
                 .build();

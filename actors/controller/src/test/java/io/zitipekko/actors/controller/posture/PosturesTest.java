@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.posture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.identity.IdentitySnapshots;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.ServiceSessionResult;
 import io.zitipekko.actors.controller.session.SessionWorld;
@@ -23,7 +23,6 @@ import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.AuthenticatorId;
-import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.MfaId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
@@ -284,10 +283,10 @@ class PosturesTest {
 
     @Test
     void answersOfSessionsThatOnlyRoutersJudgeAreForTheRouters() {
-        ReportedPostures reported = world.sessions.postures().reported();
+        IdentitySnapshots reported = world.sessions.identities().snapshots();
         AuthenticatedSession byToken = byToken("by-token");
         List<ApiSessionId> told = new CopyOnWriteArrayList<>();
-        reported.follow(told::add);
+        reported.followDevices(device -> told.add(device.session()));
 
         says(byToken, new PostureResponse.Domain("check", "corp.example"));
         says(byToken, new PostureResponse.Domain("check", "corp.example"));
@@ -295,7 +294,7 @@ class PosturesTest {
 
         ApiSessionId id = byToken.session().id();
         assertThat(told).as("only changes").containsExactly(id, id);
-        assertThat(reported.device(id)).hasValueSatisfying(device -> {
+        assertThat(reported.device(client.identity().id(), id)).hasValueSatisfying(device -> {
             assertThat(device.identity()).isEqualTo(client.identity().id());
             assertThat(device.state().domain()).isEqualTo("corp.example");
             assertThat(device.state().processes()).containsKey("/bin/agent");
@@ -306,21 +305,22 @@ class PosturesTest {
     /** OpenZiti's desktop programs accept no one-time password after the log-in. */
     @Test
     void aDeviceThatReportsToTheControllerNeedsNoOneTimePasswordWhenItIsUnlocked() {
-        ReportedPostures reported = world.sessions.postures().reported();
+        IdentitySnapshots reported = world.sessions.identities().snapshots();
         AuthenticatedSession desktop = byToken("desktop");
         List<ApiSessionId> told = new CopyOnWriteArrayList<>();
-        reported.follow(told::add);
+        reported.followDevices(device -> told.add(device.session()));
         PostureResponse unlocked = new PostureResponse.EndpointState("0", true, true);
 
         says(desktop, unlocked);
         assertThat(told).isEmpty();
         says(desktop, unlocked, new PostureResponse.Domain("check", "corp.example"));
 
-        assertThat(reported.device(desktop.session().id())).hasValueSatisfying(device -> {
-            assertThat(device.state().domain()).isEqualTo("corp.example");
-            assertThat(device.state().wokenAt()).isNull();
-            assertThat(device.state().unlockedAt()).isNull();
-        });
+        assertThat(reported.device(client.identity().id(), desktop.session().id()))
+                .hasValueSatisfying(device -> {
+                    assertThat(device.state().domain()).isEqualTo("corp.example");
+                    assertThat(device.state().wokenAt()).isNull();
+                    assertThat(device.state().unlockedAt()).isNull();
+                });
     }
 
     @Test
@@ -349,7 +349,7 @@ class PosturesTest {
 
     @Test
     void oneIdentityCannotTakeTheMemoryForTheDevicesOfOthers() {
-        ReportedPostures reported = world.sessions.postures().reported();
+        IdentitySnapshots reported = world.sessions.identities().snapshots();
         AuthenticatedSession first = byToken("first");
         says(first, new PostureResponse.Domain("check", "corp.example"));
 
@@ -358,30 +358,16 @@ class PosturesTest {
         }
         says(byToken("too-large"), new PostureResponse.Domain("check", "x".repeat(PostureAnswers.MAX_SIZE)));
 
-        List<ReportedPostures.Device> devices = reported.all().stream()
+        List<ReportedDevice> devices = reported.devices().stream()
                 .filter(device -> device.identity().equals(client.identity().id()))
                 .toList();
         assertThat(devices.stream().mapToInt(device -> device.state().size()).sum())
-                .isBetween(ReportedPostures.MAX_OF_IDENTITY / 2, ReportedPostures.MAX_OF_IDENTITY);
-        assertThat(reported.device(first.session().id())).as("the oldest").isEmpty();
-        assertThat(reported.device(new ApiSessionId(tag + "too-large")))
+                .isBetween(256 << 10, 512 << 10);
+        assertThat(reported.device(client.identity().id(), first.session().id()))
+                .as("the oldest")
+                .isEmpty();
+        assertThat(reported.device(client.identity().id(), new ApiSessionId(tag + "too-large")))
                 .hasValueSatisfying(device -> assertThat(device.state()).isEqualTo(DeviceState.SILENT));
-    }
-
-    @Test
-    void aNewRouterHearsOfTwentyThousandDevices() {
-        ReportedPostures reported = new ReportedPostures(Duration.ofHours(1), new EventBus(), Instant::now);
-
-        for (int i = 0; i < 20_000; i++) {
-            reported.answered(
-                    new ApiSessionId("session-" + i),
-                    new IdentityId("identity-" + i),
-                    List.of(
-                            new PostureResponse.Os("os", "Windows", "10.0.19045", "19045"),
-                            new PostureResponse.Mac("mac", List.of("0a0b0c0d0e0f"))));
-        }
-
-        assertThat(reported.all()).hasSize(20_000);
     }
 
     /** A session of the client that the model does not contain. */
@@ -416,8 +402,9 @@ class PosturesTest {
         wanted(CORP);
         IntStream.range(0, 103).forEach(i -> open(client));
 
-        List<FailedServiceRequest> failures =
-                world.sessions.postures().failures(client.identity().id());
+        List<FailedServiceRequest> failures = SessionWorld.get(
+                        world.sessions.identities().status(client.identity().id()))
+                .refusals();
 
         assertThat(failures).hasSize(100);
         assertThat(failures.get(0).policies().get(0).checks())

@@ -2,12 +2,10 @@ package io.zitipekko.actors.controller.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.controller.event.EventBus;
-import io.zitipekko.actors.controller.posture.Postures;
-import io.zitipekko.actors.controller.posture.ReportedPostures;
 import io.zitipekko.actors.controller.session.store.ServiceChanges;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.Model.Commit;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
@@ -41,20 +39,17 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Subscription;
 
 class ServiceChangesTest {
     private static final IdentityId ANN = new IdentityId("ann");
 
     private final InMemoryModel model = InMemoryModel.create();
     private final AtomicInteger looksAtTheClock = new AtomicInteger();
-    private final ServiceChanges changes = new ServiceChanges(model, reported(model), () -> {
+    private final ServiceChanges changes = new ServiceChanges(model, identity -> List.of(), () -> {
         looksAtTheClock.incrementAndGet();
         return Instant.now();
     });
-
-    private static ReportedPostures reported(Model model) {
-        return new Postures(model, Duration.ofHours(1), new EventBus(), Instant::now).reported();
-    }
 
     private void commit(Change... what) {
         model.propose(Samples.proposal(what)).toCompletableFuture().join();
@@ -89,7 +84,7 @@ class ServiceChangesTest {
     void aPolicyThatCameWithASnapshotIsNew() {
         commit(Samples.put(Samples.identity("ann")), Samples.put(Samples.service("web")));
         MemberModel member = new MemberModel(model);
-        ServiceChanges there = new ServiceChanges(member, reported(member), Instant::now);
+        ServiceChanges there = new ServiceChanges(member, identity -> List.of(), Instant::now);
         commit(Samples.put(Samples.identity("joe")));
         Instant first = there.lastChange(ANN, Samples.META.createdAt());
         member.fallBehind();
@@ -193,7 +188,7 @@ class ServiceChangesTest {
     void aChangeOfAnotherIdentityNeedsNoLookAtTheServices(String postureCheck) {
         largeNetwork(postureCheck.isEmpty() ? new String[0] : new String[] {postureCheck});
         AtomicInteger looks = new AtomicInteger();
-        ServiceChanges watched = new ServiceChanges(new Watched(model, looks), reported(model), Instant::now);
+        ServiceChanges watched = new ServiceChanges(new Watched(model, looks), identity -> List.of(), Instant::now);
         commit(Samples.put(Samples.identity("ann")));
         Instant first = watched.lastChange(new IdentityId("i1"), Samples.META.createdAt());
         int before = looks.get();
@@ -210,7 +205,7 @@ class ServiceChangesTest {
     void looksOnceAtTheServicesUntilTheFirstChangeAfterAStart() {
         largeNetwork();
         AtomicInteger looks = new AtomicInteger();
-        ServiceChanges restarted = new ServiceChanges(new Watched(model, looks), reported(model), Instant::now);
+        ServiceChanges restarted = new ServiceChanges(new Watched(model, looks), identity -> List.of(), Instant::now);
         Instant first = restarted.lastChange(new IdentityId("i1"), Samples.META.createdAt());
         int before = looks.get();
         assertThat(before).isPositive();

@@ -141,8 +141,7 @@ public final class SessionWorld implements AutoCloseable {
 
     /** The OpenID provider of this controller. */
     public OidcServices openIdProvider() {
-        return OidcServices.start(
-                kit.system(),
+        return OidcServices.of(
                 member,
                 settings,
                 TokenDurations.DEFAULT,

@@ -2,7 +2,8 @@ package io.zitipekko.actors.controller.fabric.apisession;
 
 import io.zitipekko.actors.controller.fabric.FabricContext;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
-import io.zitipekko.actors.controller.posture.ReportedPostures;
+import io.zitipekko.actors.controller.identity.IdentitySnapshots;
+import io.zitipekko.actors.controller.posture.ReportedDevice;
 import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.transport.channel.Lane;
@@ -12,8 +13,9 @@ import io.zitipekko.transport.edge.proto.PostureResponse;
 import io.zitipekko.transport.edge.proto.PostureResponses;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -24,7 +26,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Tells our routers the {@link ReportedPostures}: all of them after a router's hello, then each change. Sends the newest state of a device at once, and
+ * Tells our routers each {@link ReportedDevice}: all of them after a router's hello, then each change. Sends the newest state of a device at once, and
  * then at most once a second. OpenZiti's routers do not know the message. Resumes after a failure.
  */
 public final class DevicePosturePublisher extends AbstractBehavior<DevicePosturePublisher.Command> {
@@ -36,19 +38,19 @@ public final class DevicePosturePublisher extends AbstractBehavior<DevicePosture
     /** A router with an edge has connected, or has missed messages. */
     public record Connected(ConnectedRouter router) implements Command {}
 
-    private record Reported(ApiSessionId session) implements Command {}
+    private record Reported(ReportedDevice device) implements Command {}
 
     private record PauseIsOver() implements Command {}
 
     private final FabricContext state;
-    private final ReportedPostures postures;
+    private final IdentitySnapshots postures;
     private final TimerScheduler<Command> timers;
     /** The sessions that routers have heard of during this pause. */
     private final Set<ApiSessionId> told = new HashSet<>();
     /** Those among them that have reported again. */
-    private final Set<ApiSessionId> waiting = new LinkedHashSet<>();
+    private final Map<ApiSessionId, ReportedDevice> waiting = new LinkedHashMap<>();
 
-    public static Behavior<Command> create(FabricContext state, ReportedPostures postures) {
+    public static Behavior<Command> create(FabricContext state, IdentitySnapshots postures) {
         Behavior<Command> behavior = Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> new DevicePosturePublisher(context, timers, state, postures)));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
@@ -58,32 +60,32 @@ public final class DevicePosturePublisher extends AbstractBehavior<DevicePosture
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             FabricContext state,
-            ReportedPostures postures) {
+            IdentitySnapshots postures) {
         super(context);
         this.timers = timers;
         this.state = state;
         this.postures = postures;
-        postures.follow(session -> context.getSelf().tell(new Reported(session)));
+        postures.followDevices(device -> context.getSelf().tell(new Reported(device)));
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Connected.class, connected -> {
-                    send(List.of(connected.router()), postures.all());
+                    send(List.of(connected.router()), postures.devices());
                     return this;
                 })
-                .onMessage(Reported.class, reported -> reported(reported.session()))
+                .onMessage(Reported.class, reported -> reported(reported.device()))
                 .onMessage(PauseIsOver.class, over -> pauseIsOver())
                 .build();
     }
 
-    private Behavior<Command> reported(ApiSessionId session) {
-        if (!told.add(session)) {
-            waiting.add(session);
+    private Behavior<Command> reported(ReportedDevice device) {
+        if (!told.add(device.session())) {
+            waiting.put(device.session(), device);
             return this;
         }
-        tellAll(session);
+        send(state.routers().all(), List.of(device));
         if (!timers.isTimerActive(PauseIsOver.class)) {
             timers.startSingleTimer(PauseIsOver.class, new PauseIsOver(), PAUSE);
         }
@@ -92,18 +94,14 @@ public final class DevicePosturePublisher extends AbstractBehavior<DevicePosture
 
     private Behavior<Command> pauseIsOver() {
         told.clear();
-        List<ApiSessionId> late = List.copyOf(waiting);
+        List<ReportedDevice> late = List.copyOf(waiting.values());
         waiting.clear();
         late.forEach(this::reported);
         return this;
     }
 
-    private void tellAll(ApiSessionId session) {
-        postures.device(session).ifPresent(device -> send(state.routers().all(), List.of(device)));
-    }
-
-    private void send(Iterable<ConnectedRouter> routers, List<ReportedPostures.Device> devices) {
-        for (ReportedPostures.Device device : devices) {
+    private void send(Iterable<ConnectedRouter> routers, List<ReportedDevice> devices) {
+        for (ReportedDevice device : devices) {
             Message message = new DevicePosture(
                             device.session().value(), device.identity().value(), encoded(device.state()))
                     .toMessage();

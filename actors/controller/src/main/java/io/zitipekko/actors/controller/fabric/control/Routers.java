@@ -2,12 +2,12 @@ package io.zitipekko.actors.controller.fabric.control;
 
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
-import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.datamodel.DataModelPublisher;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -101,7 +101,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
     private final ActorRef<Circuits.Command> circuits;
     private final ActorRef<ApiSessionPublisher.Command> apiSessions;
     private final ActorRef<DataModelPublisher.Command> dataModel;
-    private final IdentityConnections connections;
+    private final LiveIdentities connections;
     private final Map<ConnectedRouter, ActorRef<RouterActor.Command>> actors = new HashMap<>();
 
     /** @param requests creates the handlers for this actor's reference */
@@ -112,7 +112,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
             ActorRef<Circuits.Command> circuits,
             ActorRef<ApiSessionPublisher.Command> apiSessions,
             ActorRef<DataModelPublisher.Command> dataModel,
-            IdentityConnections connections) {
+            LiveIdentities connections) {
         Behavior<Command> behavior = Behaviors.setup(context -> new Routers(
                 context,
                 state,
@@ -133,7 +133,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
             ActorRef<Circuits.Command> circuits,
             ActorRef<ApiSessionPublisher.Command> apiSessions,
             ActorRef<DataModelPublisher.Command> dataModel,
-            IdentityConnections connections) {
+            LiveIdentities connections) {
         super(context);
         this.state = state;
         this.requests = requests;

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.login.password;
 
+import io.zitipekko.actors.controller.login.LoginAttempts;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Model;
@@ -17,16 +18,16 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Finds the identity of a user name and password, and checks whether it may log in (protocol/05 section 5.3). Unknown,
- * locked and disabled users need as much work as a wrong password. {@link PasswordAttempts} counts wrong passwords if a
+ * locked and disabled users need as much work as a wrong password. {@link LoginAttempts} counts wrong passwords if a
  * policy limits them.
  */
 public final class PasswordLogin {
     private final Model model;
     private final PasswordHashing passwords;
-    private final PasswordAttempts attempts;
+    private final LoginAttempts attempts;
     private final InstantSource clock;
 
-    public PasswordLogin(Model model, PasswordHashing passwords, PasswordAttempts attempts, InstantSource clock) {
+    public PasswordLogin(Model model, PasswordHashing passwords, LoginAttempts attempts, InstantSource clock) {
         this.model = model;
         this.passwords = passwords;
         this.attempts = attempts;
@@ -59,7 +60,7 @@ public final class PasswordLogin {
         }
         LoginCheck passed = new LoginCheck.Passed(
                 identity.get(), authenticator.get().id(), Optional.empty(), false, Optional.empty(), Optional.empty());
-        return attempts.attempt(authenticator.get().id(), password).thenApply(outcome -> switch (outcome) {
+        return attempts.password(authenticator.get().id(), password).thenApply(outcome -> switch (outcome) {
             case RIGHT -> passed;
             case WRONG ->
                 new LoginCheck.Failed(

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.login.totp;
 
+import io.zitipekko.actors.controller.login.LoginAttempts;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -49,21 +50,21 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
     /** Apps cut off longer names, and a QR code has limited space. */
     private static final int LONGEST_NAME = 100;
 
-    /**
-     * Attempts to write an answer. An attempt fails only if another request has changed the enrollment, so this many
-     * requests at the same time succeed.
-     */
+    /** Attempts to write an answer. One fails only if another controller has changed the enrollment. */
     private static final int ATTEMPTS = 50;
 
     private final Model model;
+    private final LoginAttempts attempts;
     private final String issuer;
     private final TimeOrderedIds ids;
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
 
     /** @param issuer name of the network in authenticator apps */
-    public StoredTotpEnrollments(Model model, String issuer, TimeOrderedIds ids, InstantSource clock) {
+    public StoredTotpEnrollments(
+            Model model, LoginAttempts attempts, String issuer, TimeOrderedIds ids, InstantSource clock) {
         this.model = model;
+        this.attempts = attempts;
         this.issuer = issuer;
         this.ids = ids;
         this.clock = clock;
@@ -98,28 +99,23 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
     /** Does not count wrong codes, because the caller may read the secret of an unverified enrollment anyway. */
     private CompletionStage<Boolean> verify(
             IdentityId identity, String code, Optional<ApiSessionId> session, Proposal.Author author) {
-        return attempt(
-                        identity,
-                        author,
-                        (view, mfa, now) -> {
-                            Optional<Mfa> taken =
-                                    mfa.verified() ? Optional.empty() : byApp(mfa, code, now, Use.CONFIRMATION);
-                            if (taken.isEmpty()) {
-                                return Verdict.no();
-                            }
-                            List<Change> changes = new ArrayList<>();
-                            changes.add(new Change.Put<>(
-                                    Mfas.TYPE,
-                                    taken.get()
-                                            .with()
-                                            .verified(true)
-                                            .meta(verifiedAt(mfa.meta(), now))
-                                            .build(),
-                                    mfa));
-                            session.ifPresent(id -> complete(view, id, now, changes));
-                            return new Verdict<>(true, changes);
-                        },
-                        1)
+        return inTurn(identity, author, (view, mfa, now) -> {
+                    Optional<Mfa> taken = mfa.verified() ? Optional.empty() : byApp(mfa, code, now, Use.CONFIRMATION);
+                    if (taken.isEmpty()) {
+                        return Verdict.no();
+                    }
+                    List<Change> changes = new ArrayList<>();
+                    changes.add(new Change.Put<>(
+                            Mfas.TYPE,
+                            taken.get()
+                                    .with()
+                                    .verified(true)
+                                    .meta(verifiedAt(mfa.meta(), now))
+                                    .build(),
+                            mfa));
+                    session.ifPresent(id -> complete(view, id, now, changes));
+                    return new Verdict<>(true, changes);
+                })
                 .thenApply(Optional::isPresent);
     }
 
@@ -191,7 +187,7 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
                 use,
                 true,
                 (view, taken) -> new Verdict<>(true, List.of(new Change.Delete(Mfas.TYPE, taken.id()))));
-        return attempt(
+        return inTurn(
                         identity,
                         author,
                         (view, mfa, now) -> mfa.verified()
@@ -201,8 +197,7 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
                                         true,
                                         List.of(
                                                 new Change.Put<>(Mfas.TYPE, mfa, mfa),
-                                                new Change.Delete(Mfas.TYPE, mfa.id()))),
-                        1)
+                                                new Change.Delete(Mfas.TYPE, mfa.id()))))
                 .thenApply(Optional::isPresent);
     }
 
@@ -254,7 +249,7 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
      */
     private <T> CompletionStage<Optional<T>> taken(
             IdentityId identity, String code, Use use, boolean recovery, Proposal.Author author, Effect<T> effect) {
-        return attempt(identity, author, byCode(code, use, recovery, effect), 1);
+        return inTurn(identity, author, byCode(code, use, recovery, effect));
     }
 
     private static <T> Judge<T> byCode(String code, Use use, boolean recovery, Effect<T> effect) {
@@ -321,6 +316,10 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
         view.get(ApiSessions.TYPE, id)
                 .ifPresent(
                         session -> changes.add(new Change.Put<>(ApiSessions.TYPE, session.withTotpAt(now), session)));
+    }
+
+    private <T> CompletionStage<Optional<T>> inTurn(IdentityId identity, Proposal.Author author, Judge<T> judge) {
+        return attempts.totp(identity, () -> attempt(identity, author, judge, 1));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.oidc.grant;
 
+import io.zitipekko.actors.controller.identity.RefreshChain;
 import io.zitipekko.actors.controller.oidc.OidcException;
 import io.zitipekko.actors.controller.oidc.OidcException.Code;
 import io.zitipekko.actors.controller.session.token.TokenLogins;

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.oidc.grant;
 import io.zitipekko.actors.controller.enrollment.EnrollmentException;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.TokenSessionEvent;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.oidc.OidcException;
 import io.zitipekko.actors.controller.oidc.OidcException.Code;
 import io.zitipekko.actors.controller.oidc.login.Logins;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ public final class TokenGrants {
     private final SessionArrivals arrivals;
     private final TokenDurations durations;
     private final SessionCertificateSigner signer;
-    private final ActorRef<RetiredTokens.Command> retired;
+    private final LiveIdentities identities;
     private final EventBus events;
     private final InstantSource clock;
 
@@ -68,7 +68,7 @@ public final class TokenGrants {
             SessionArrivals arrivals,
             TokenDurations durations,
             SessionCertificateSigner signer,
-            ActorRef<RetiredTokens.Command> retired,
+            LiveIdentities identities,
             EventBus events,
             InstantSource clock) {
         this.model = model;
@@ -79,7 +79,7 @@ public final class TokenGrants {
         this.shown = new PresentedTokens(model, tokens, clock);
         this.durations = durations;
         this.signer = signer;
-        this.retired = retired;
+        this.identities = identities;
         this.events = events;
         this.clock = clock;
     }
@@ -177,7 +177,7 @@ public final class TokenGrants {
                             issuer.expiresIn(),
                             scopes,
                             certified.chainPem());
-                    retired.tell(new RetiredTokens.Retire(former, next));
+                    identities.refreshed(former, next);
                     return issued;
                 });
     }

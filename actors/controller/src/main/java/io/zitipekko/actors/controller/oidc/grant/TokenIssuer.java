@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.oidc.grant;
 
+import io.zitipekko.actors.controller.identity.RefreshChain;
 import io.zitipekko.actors.controller.settings.TokenDurations;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.token.oidc.IdTokens;

@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.session.store;
 
-import io.zitipekko.actors.controller.posture.ReportedPostures;
+import io.zitipekko.actors.controller.posture.ReportedDevice;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Model;
@@ -44,6 +44,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -66,7 +67,7 @@ public final class ServiceChanges {
             ServiceEdgeRouterPolicies.TYPE);
 
     private final Model model;
-    private final ReportedPostures reported;
+    private final Function<IdentityId, List<ReportedDevice>> reported;
     private final InstantSource clock;
 
     private final ConcurrentMap<IdentityId, Seen> seen = new ConcurrentHashMap<>();
@@ -76,7 +77,7 @@ public final class ServiceChanges {
     /** The index of the last commit that this class has heard of. */
     private volatile long heard;
 
-    public ServiceChanges(Model model, ReportedPostures reported, InstantSource clock) {
+    public ServiceChanges(Model model, Function<IdentityId, List<ReportedDevice>> reported, InstantSource clock) {
         this.model = model;
         this.reported = reported;
         this.clock = clock;
@@ -252,7 +253,7 @@ public final class ServiceChanges {
         view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.value()).stream()
                 .limit(PostureAnswers.MAX_DEVICES)
                 .forEach(session -> devices.put(session.id().value(), PostureAccess.device(view, session.id())));
-        reported.of(identity).stream()
+        reported.apply(identity).stream()
                 .sorted(Comparator.comparing(device -> device.session().value()))
                 .limit(PostureAnswers.MAX_DEVICES)
                 .forEach(device -> devices.put(device.session().value(), device.state()));

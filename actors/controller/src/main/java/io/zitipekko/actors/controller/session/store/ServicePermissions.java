@@ -3,7 +3,6 @@ package io.zitipekko.actors.controller.session.store;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.entity.PolicyType;
-import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PostureCheckId;
@@ -11,7 +10,6 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.policy.PostureAccess;
-import io.zitipekko.actors.model.posture.PostureRule;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,19 +21,6 @@ import java.util.stream.Collectors;
 /** Finds the rights of an identity for a service in a state of the model. Pure. */
 public final class ServicePermissions {
     private ServicePermissions() {}
-
-    /**
-     * The time until which a service session may continue if nothing changes. A session needs a policy that grants it
-     * and a router that both the identity and the service may use.
-     */
-    static Instant lawfulUntil(ModelView view, Session session) {
-        return view.policies()
-                        .routers(session.identityId(), session.serviceId())
-                        .isEmpty()
-                ? PostureRule.NOT_AT_ALL
-                : PostureAccess.grantedUntil(
-                        view, session.apiSessionId(), session.identityId(), session.serviceId(), session.type());
-    }
 
     /** The posture checks of each policy that grants the use. */
     static Map<ServicePolicyId, Set<PostureCheckId>> checks(

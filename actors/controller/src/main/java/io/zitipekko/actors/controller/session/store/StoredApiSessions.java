@@ -4,6 +4,8 @@ import static io.zitipekko.actors.model.type.ApiSessions.BY_TOKEN;
 import static io.zitipekko.actors.model.type.ApiSessions.TYPE;
 
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent.Method;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
+import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.ExternalTokens;
@@ -12,7 +14,6 @@ import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
-import io.zitipekko.actors.controller.posture.PreviousPostures;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.AuthenticationResult;
@@ -57,7 +58,7 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Legacy API sessions in the model. Their activity is in a table. {@link SessionReaper} ends them. */
+/** Legacy API sessions in the model. The actor of each one keeps its activity and expires it. */
 public final class StoredApiSessions implements ApiSessions {
     private static final Logger LOG = LoggerFactory.getLogger(StoredApiSessions.class);
     private static final int LONGEST_TOKEN = 256;
@@ -68,8 +69,7 @@ public final class StoredApiSessions implements ApiSessions {
     private final CertificateLogin certificates;
     private final PasswordLogin passwords;
     private final ExternalTokens externalTokens;
-    private final ActivityTable activity;
-    private final PreviousPostures formerAnswers;
+    private final LiveIdentities identities;
     private final LoginReports reports;
     private final TimeOrderedIds ids;
     private final InstantSource clock;
@@ -80,8 +80,7 @@ public final class StoredApiSessions implements ApiSessions {
             CertificateLogin certificates,
             PasswordLogin passwords,
             ExternalTokens externalTokens,
-            ActivityTable activity,
-            PreviousPostures formerAnswers,
+            LiveIdentities identities,
             LoginReports reports,
             TimeOrderedIds ids,
             InstantSource clock) {
@@ -90,8 +89,7 @@ public final class StoredApiSessions implements ApiSessions {
         this.certificates = certificates;
         this.passwords = passwords;
         this.externalTokens = externalTokens;
-        this.activity = activity;
-        this.formerAnswers = formerAnswers;
+        this.identities = identities;
         this.reports = reports;
         this.ids = ids;
         this.clock = clock;
@@ -129,7 +127,7 @@ public final class StoredApiSessions implements ApiSessions {
 
     private CompletionStage<AuthenticationResult> admit(LoginCheck check, Method method, LoginRequest request) {
         if (check instanceof LoginCheck.Passed passed) {
-            return open(passed, request, true).thenApply(result -> {
+            return open(passed, request).thenApply(result -> {
                 if (result instanceof AuthenticationResult.Authenticated) {
                     reports.passed(passed, method, request.remoteAddress());
                 }
@@ -143,12 +141,7 @@ public final class StoredApiSessions implements ApiSessions {
                 failed.reason(), method == Method.EXTERNAL_TOKEN ? failed.token() : null));
     }
 
-    /**
-     * @param withInfo whether to store the SDK's description of itself and its host, if it is new. If the identity
-     *     changes at the same time, the log-in succeeds without it
-     */
-    private CompletionStage<AuthenticationResult> open(
-            LoginCheck.Passed passed, LoginRequest request, boolean withInfo) {
+    private CompletionStage<AuthenticationResult> open(LoginCheck.Passed passed, LoginRequest request) {
         Identity identity = passed.identity();
         Meta meta = Meta.created(clock.instant(), Map.of());
         ApiSessionId id = new ApiSessionId(ids.next());
@@ -173,11 +166,22 @@ public final class StoredApiSessions implements ApiSessions {
         passed.leaf()
                 .ifPresent(leaf -> changes.add(
                         new Change.Put<>(ApiSessionCertificates.TYPE, certificateOf(id, leaf, meta), null)));
-        if (passed.leaf().isPresent() && passed.claimed().isEmpty()) {
-            formerAnswers
-                    .of(session, model.view())
-                    .ifPresent(answers -> changes.add(new Change.Put<>(PostureAnswers.TYPE, answers, null)));
+        if (passed.leaf().isEmpty() || passed.claimed().isPresent()) {
+            return store(identity, session, changes, request, true);
         }
+        return identities.inheritedPosture(session).thenCompose(inherited -> {
+            inherited.ifPresent(answers -> changes.add(new Change.Put<>(PostureAnswers.TYPE, answers, null)));
+            return store(identity, session, changes, request, true);
+        });
+    }
+
+    /**
+     * @param withInfo whether to store the SDK's description of itself and its host, if it is new. If the identity
+     *     changes at the same time, the login succeeds without it
+     */
+    private CompletionStage<AuthenticationResult> store(
+            Identity identity, ApiSession session, List<Change> login, LoginRequest request, boolean withInfo) {
+        List<Change> changes = new ArrayList<>(login);
         Identity informed = withInfo ? identity.withInfo(request.envInfo(), request.sdkInfo()) : identity;
         boolean newInfo = !informed.equals(identity)
                 && !(request.envInfo().isEmpty() && request.sdkInfo().isEmpty());
@@ -188,7 +192,6 @@ public final class StoredApiSessions implements ApiSessions {
         return model.propose(new Proposal(changes, author))
                 .handle((commit, failure) -> {
                     if (failure == null) {
-                        activity.touch(id);
                         return CompletableFuture.<AuthenticationResult>completedFuture(
                                 new AuthenticationResult.Authenticated(described(commit.after(), session, informed)));
                     }
@@ -196,7 +199,7 @@ public final class StoredApiSessions implements ApiSessions {
                     if (newInfo
                             && cause instanceof ModelException refusal
                             && refusal.kind() == ModelException.Kind.CONFLICT) {
-                        return open(passed, request, false).toCompletableFuture();
+                        return store(identity, session, login, request, false).toCompletableFuture();
                     }
                     if (cause instanceof ModelException refusal
                             && refusal.kind() == ModelException.Kind.REFERENCE_NOT_FOUND) {
@@ -239,10 +242,12 @@ public final class StoredApiSessions implements ApiSessions {
     }
 
     private Optional<AuthenticatedSession> live(ModelView view, ApiSession session) {
-        boolean certificateOver = CertificateExpiry.of(view, session)
+        boolean certificateOver = SessionDeadlines.ofCertificate(view, session)
                 .filter(end -> !end.isAfter(clock.instant()))
                 .isPresent();
-        if (certificateOver || activity.expired(session.id()) || !ApiSessionValidity.stands(view, session)) {
+        if (certificateOver
+                || identities.snapshots().expired(session.id())
+                || !ApiSessionValidity.stands(view, session)) {
             return Optional.empty();
         }
         return view.get(Identities.TYPE, session.identityId())
@@ -251,14 +256,14 @@ public final class StoredApiSessions implements ApiSessions {
     }
 
     private AuthenticatedSession described(ModelView view, ApiSession session, Identity identity) {
-        Instant lastUsed = activity.lastUsed(session.id(), session.meta().createdAt());
+        Instant lastUsed = identities.snapshots().lastUsed(session);
         List<AuthQuery> queries = AuthQuery.outstanding(view, identity, session.totpAt() != null, Set.of());
         return new AuthenticatedSession(session, identity, lastUsed, timeout, queries);
     }
 
     @Override
     public void touch(ApiSessionId id) {
-        activity.touch(id);
+        identities.used(id, Duration.ZERO);
     }
 
     @Override

@@ -2,9 +2,10 @@ package io.zitipekko.actors.controller.session.store;
 
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.SessionEvent;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
+import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.posture.FailedServiceRequest;
-import io.zitipekko.actors.controller.posture.Postures;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.ServiceSessionResult;
 import io.zitipekko.actors.controller.session.ServiceSessions;
@@ -54,26 +55,26 @@ public final class StoredServiceSessions implements ServiceSessions {
     private final Model model;
     private final ServiceSessionTokens tokens;
     private final TimeOrderedIds ids;
-    private final Postures postures;
+    private final LiveIdentities identities;
     private final EventBus events;
     private final InstantSource clock;
     private final ConcurrentMap<Wish, CompletableFuture<Session>> underWay = new ConcurrentHashMap<>();
 
     /**
-     * @param postures records the requests that are refused because of the device's posture
+     * @param identities records the requests that are refused because of the device's posture
      * @param events gets the sessions that are not stored. The model's changes show the others
      */
     public StoredServiceSessions(
             Model model,
             ServiceSessionTokens tokens,
             TimeOrderedIds ids,
-            Postures postures,
+            LiveIdentities identities,
             EventBus events,
             InstantSource clock) {
         this.model = model;
         this.tokens = tokens;
         this.ids = ids;
-        this.postures = postures;
+        this.identities = identities;
         this.events = events;
         this.clock = clock;
     }
@@ -100,7 +101,7 @@ public final class StoredServiceSessions implements ServiceSessions {
         if (stored && !PostureAccess.granted(view, owner, identity.id(), service, type, now)) {
             Map<ServicePolicyId, Set<PostureCheckId>> failing =
                     ServicePermissions.failing(view, owner, identity.id(), service, type, now);
-            postures.failed(identity.id(), failure(view, owner, service, type, failing, now));
+            identities.refused(identity.id(), failure(view, owner, service, type, failing, now));
             return CompletableFuture.completedFuture(new ServiceSessionResult.PostureFailed(service, failing));
         }
         Set<RouterId> routers = ServicePermissions.sharedRouters(view, identity.id(), service);
@@ -244,9 +245,9 @@ public final class StoredServiceSessions implements ServiceSessions {
                 .filter(found -> lawful(view, found));
     }
 
-    /** {@link SessionReaper} deletes a session some milliseconds after the change that takes its right away. */
+    /** The API session's actor deletes a session some milliseconds after the change that takes its right away. */
     private boolean lawful(ModelView view, Session session) {
-        return clock.instant().isBefore(ServicePermissions.lawfulUntil(view, session));
+        return clock.instant().isBefore(SessionDeadlines.ofPermission(view, session));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.session.store;
 import static io.zitipekko.actors.model.type.ApiSessionCertificates.BY_API_SESSION;
 import static io.zitipekko.actors.model.type.ApiSessionCertificates.TYPE;
 
+import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.SessionCertificateSigner;
@@ -126,7 +127,7 @@ public final class StoredSessionCertificates implements SessionCertificates {
             return CompletableFuture.completedFuture(false);
         }
         // The session ends with the certificate of its log-in. So this one must remain known.
-        if (CertificateExpiry.loginCertificate(model.view(), current(session))
+        if (SessionDeadlines.loginCertificate(model.view(), current(session))
                 .filter(certificate.get().fingerprint()::equals)
                 .isPresent()) {
             return CompletableFuture.failedFuture(new ModelException(

@@ -1,7 +1,4 @@
-/**
- * Stored sessions, the actors that end them, and the decisions about their rights. {@code SessionServices} creates
- * them.
- */
+/** Stored sessions, and the decisions about their permissions. {@code SessionServices} creates them. */
 @NullMarked
 package io.zitipekko.actors.controller.session.store;
 

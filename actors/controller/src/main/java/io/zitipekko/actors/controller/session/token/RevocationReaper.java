@@ -77,7 +77,7 @@ public final class RevocationReaper extends AbstractBehavior<RevocationReaper.Co
         this.model = model;
         this.lifetime = TokenRevocations.lifetime(longestToken);
         this.clock = clock;
-        this.deletions = new Deletions<>(context, model, "expired revocations");
+        this.deletions = new Deletions<>(context, model, "the cleanup of revocations");
         this.subscription = model.subscribe(commit -> {
             if (commit.changeSet().changes().stream().anyMatch(RevocationReaper::isUndecided)) {
                 context.getSelf().tell(new Sweep());

@@ -69,7 +69,7 @@ public final class TokenRevocations {
 
     private CompletionStage<Revocation> end(
             Revocation.Type type, String id, IdentityId identity, Proposal.Author author) {
-        // Those with a time belong to refreshed log-ins, which RetiredTokens counts.
+        // Those with a time belong to refreshed log-ins, which ReplacedToken limits.
         List<Revocation> former =
                 model.view().findAll(Revocations.TYPE, Revocations.BY_IDENTITY, identity.value()).stream()
                         .filter(revocation -> revocation.issuedBefore() == null)

@@ -3,6 +3,8 @@ package io.zitipekko.actors.controller.login.totp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.actors.controller.login.LoginAttempts;
+import io.zitipekko.actors.controller.login.LoginAttempts.Outcome;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.model.ModelException;
@@ -10,6 +12,7 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.id.ApiSessionId;
+import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.writer.BeforeProposal;
@@ -22,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,13 +35,26 @@ class TotpEnrollmentsTest {
     /** As long as a recovery code, but in lower case. */
     private static final String WRONG = "wrong1";
 
+    /** Lets no check wait for another, as if each came to a controller of its own. */
+    private static final LoginAttempts AT_ONCE = new LoginAttempts() {
+        @Override
+        public CompletionStage<Outcome> password(AuthenticatorId authenticator, String password) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public <T> CompletionStage<T> totp(IdentityId identity, Supplier<CompletionStage<T>> check) {
+            return check.get();
+        }
+    };
+
     private final InMemoryModel model = InMemoryModel.create();
     private volatile Instant now = Instant.parse("2030-01-01T00:00:00Z");
     private final TotpEnrollments passwords = controller();
 
     /** One of several controllers over the same model. */
     private TotpEnrollments controller() {
-        return new StoredTotpEnrollments(model, "vpn.test", new TimeOrderedIds(() -> now), () -> now);
+        return new StoredTotpEnrollments(model, AT_ONCE, "vpn.test", new TimeOrderedIds(() -> now), () -> now);
     }
 
     @BeforeEach
@@ -71,7 +88,7 @@ class TotpEnrollmentsTest {
         Mfa mfa = get(passwords.enroll(ANNA, AUTHOR));
         BeforeProposal verifying = new BeforeProposal(model, () -> get(passwords.verify(ANNA, code(mfa), AUTHOR)));
         TotpEnrollments other =
-                new StoredTotpEnrollments(verifying, "vpn.test", new TimeOrderedIds(() -> now), () -> now);
+                new StoredTotpEnrollments(verifying, AT_ONCE, "vpn.test", new TimeOrderedIds(() -> now), () -> now);
 
         assertThat(get(other.remove(ANNA, "", AUTHOR))).isFalse();
 

@@ -4,10 +4,10 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.PeerView;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.apisession.DevicePosturePublisher;
-import io.zitipekko.actors.controller.fabric.apisession.IdentityConnections;
 import io.zitipekko.actors.controller.fabric.control.ControlContext;
 import io.zitipekko.actors.controller.fabric.datamodel.DataModelPublisher;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -41,7 +41,7 @@ public final class EdgeReports implements ControlRequests.Subject {
     private final ControlContext state;
     private final PeerView others;
     private final ApiSessions sessions;
-    private final IdentityConnections connections;
+    private final LiveIdentities connections;
     private final ActorRef<ApiSessionPublisher.Command> apiSessions;
     private final ActorRef<DevicePosturePublisher.Command> postures;
     private final ActorRef<DataModelPublisher.Command> dataModel;
@@ -51,7 +51,7 @@ public final class EdgeReports implements ControlRequests.Subject {
     public EdgeReports(
             ControlContext state,
             ApiSessions sessions,
-            IdentityConnections connections,
+            LiveIdentities connections,
             ActorRef<ApiSessionPublisher.Command> apiSessions,
             ActorRef<DevicePosturePublisher.Command> postures,
             ActorRef<DataModelPublisher.Command> dataModel) {
@@ -114,7 +114,7 @@ public final class EdgeReports implements ControlRequests.Subject {
     }
 
     private void connectEvents(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
-        connections.reported(router.id(), ConnectEvents.parseFrom(message.bodyBytes()));
+        connections.connectionsReported(router.id(), ConnectEvents.parseFrom(message.bodyBytes()));
         if (state.routers().get(router.id()).isEmpty()) {
             // The report has waited here while the router's channel closed.
             connections.routerGone(router.id());

@@ -1,10 +1,12 @@
-package io.zitipekko.actors.controller.login.password;
+package io.zitipekko.actors.controller.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.controller.login.password.PasswordAttempts.Outcome;
-import io.zitipekko.actors.controller.work.BoundedWork;
+import io.zitipekko.actors.controller.login.LoginAttempts;
+import io.zitipekko.actors.controller.login.LoginAttempts.Outcome;
+import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.AuthPolicy;
@@ -22,8 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,13 +36,18 @@ class PasswordAttemptsTest {
     private static final String RIGHT = "correct horse";
 
     private final InMemoryModel model = InMemoryModel.create();
-    private final ExecutorService threads = Executors.newFixedThreadPool(4);
-    private final PasswordHashing passwords = new PasswordHashing(new BoundedWork(threads, 200, "hashing"));
-    private volatile Instant now = Instant.parse("2030-01-01T00:00:00Z");
+    private final List<TestIdentities> controllers = new ArrayList<>();
+    private final AtomicReference<Instant> now = new AtomicReference<>(TestIdentities.START);
 
     /** One of several, or the same after a restart. */
-    private PasswordAttempts controller() {
-        return new PasswordAttempts(model, passwords, () -> now);
+    private LoginAttempts controller() {
+        return controller(model).identities;
+    }
+
+    private TestIdentities controller(Model seen) {
+        TestIdentities controller = new TestIdentities(seen, now);
+        controllers.add(controller);
+        return controller;
     }
 
     @BeforeEach
@@ -49,62 +55,62 @@ class PasswordAttemptsTest {
         put(Samples.put(Samples.identity("anna")));
         put(new Change.Put<>(
                 Authenticators.TYPE,
-                new Authenticator(ID, Samples.META, ANNA, get(passwords.hash("anna", RIGHT))),
+                new Authenticator(ID, Samples.META, ANNA, PasswordHashing.hashHere("anna", RIGHT)),
                 null));
         policy(3, 15);
     }
 
     @AfterEach
     void end() {
-        threads.shutdownNow();
+        controllers.forEach(TestIdentities::close);
     }
 
     @Test
     void wrongPasswordsCountInEveryControllerAndAcrossRestarts() {
-        assertThat(get(controller().attempt(ID, "wrong"))).isEqualTo(Outcome.WRONG);
-        now = now.plus(Duration.ofDays(30));
-        assertThat(get(controller().attempt(ID, "wrong"))).isEqualTo(Outcome.WRONG);
-        assertThat(anna().disabled(now)).isFalse();
-        assertThat(get(controller().attempt(ID, "wrong"))).isEqualTo(Outcome.WRONG);
+        assertThat(get(controller().password(ID, "wrong"))).isEqualTo(Outcome.WRONG);
+        now.set(now.get().plus(Duration.ofDays(30)));
+        assertThat(get(controller().password(ID, "wrong"))).isEqualTo(Outcome.WRONG);
+        assertThat(anna().disabled(now.get())).isFalse();
+        assertThat(get(controller().password(ID, "wrong"))).isEqualTo(Outcome.WRONG);
 
-        assertThat(anna().disabledUntil()).isEqualTo(now.plus(Duration.ofMinutes(15)));
-        assertThat(get(controller().attempt(ID, RIGHT))).isEqualTo(Outcome.LOCKED_OUT);
-        now = now.plus(Duration.ofMinutes(16));
-        assertThat(get(controller().attempt(ID, RIGHT))).isEqualTo(Outcome.RIGHT);
+        assertThat(anna().disabledUntil()).isEqualTo(now.get().plus(Duration.ofMinutes(15)));
+        assertThat(get(controller().password(ID, RIGHT))).isEqualTo(Outcome.LOCKED_OUT);
+        now.set(now.get().plus(Duration.ofMinutes(16)));
+        assertThat(get(controller().password(ID, RIGHT))).isEqualTo(Outcome.RIGHT);
     }
 
     @Test
     void aProgramWithAnOldPasswordDoesNotLockOutItsUser() {
-        PasswordAttempts attempts = controller();
+        LoginAttempts attempts = controller();
         for (int i = 0; i < 10; i++) {
-            assertThat(get(attempts.attempt(ID, "old"))).isEqualTo(Outcome.WRONG);
+            assertThat(get(attempts.password(ID, "old"))).isEqualTo(Outcome.WRONG);
         }
 
         assertThat(stored().wrongAttempts()).isEqualTo(1);
-        get(attempts.attempt(ID, "guess"));
-        get(attempts.attempt(ID, "old"));
-        assertThat(anna().disabled(now)).as("three guesses").isTrue();
+        get(attempts.password(ID, "guess"));
+        get(attempts.password(ID, "old"));
+        assertThat(anna().disabled(now.get())).as("three guesses").isTrue();
     }
 
     @Test
     void aRightPasswordIsNoEntryOfTheLogUnlessItEndsACount() {
-        PasswordAttempts attempts = controller();
+        LoginAttempts attempts = controller();
         long index = model.view().index();
 
-        get(attempts.attempt(ID, RIGHT));
+        get(attempts.password(ID, RIGHT));
         assertThat(model.view().index()).isEqualTo(index);
-        get(attempts.attempt(ID, "wrong"));
-        get(attempts.attempt(ID, RIGHT));
+        get(attempts.password(ID, "wrong"));
+        get(attempts.password(ID, RIGHT));
         assertThat(model.view().index()).isEqualTo(index + 2);
         assertThat(stored().wrongAttempts()).isZero();
     }
 
     @Test
     void guessesThatComeTogetherAreNoMoreThanGuessesInARow() {
-        PasswordAttempts attempts = controller();
+        LoginAttempts attempts = controller();
         List<CompletionStage<Outcome>> guesses = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            guesses.add(attempts.attempt(ID, "guess " + i));
+            guesses.add(attempts.password(ID, "guess " + i));
         }
 
         assertThat(guesses.stream().map(PasswordAttemptsTest::get).filter(Outcome.WRONG::equals))
@@ -114,8 +120,8 @@ class PasswordAttemptsTest {
     @Test
     void aLockOutWithoutATimeLastsUntilSomebodyEnablesButNotThatOfTheDefaultAdministrator() {
         policy(1, 0);
-        get(controller().attempt(ID, "wrong"));
-        assertThat(anna().disabledAt()).isEqualTo(now);
+        get(controller().password(ID, "wrong"));
+        assertThat(anna().disabledAt()).isEqualTo(now.get());
         assertThat(anna().disabledUntil()).isNull();
 
         Identity administrator = Identities.defaultAdministrator(new IdentityId("admin"), Samples.META, "admin");
@@ -123,55 +129,75 @@ class PasswordAttemptsTest {
         AuthenticatorId id = new AuthenticatorId("admin");
         put(new Change.Put<>(
                 Authenticators.TYPE,
-                new Authenticator(id, Samples.META, administrator.id(), get(passwords.hash("admin", RIGHT))),
+                new Authenticator(id, Samples.META, administrator.id(), PasswordHashing.hashHere("admin", RIGHT)),
                 null));
-        get(controller().attempt(id, "wrong"));
+        get(controller().password(id, "wrong"));
         assertThat(model.view()
                         .get(Identities.TYPE, administrator.id())
                         .orElseThrow()
                         .disabledUntil())
-                .isEqualTo(now.plus(Duration.ofHours(1)));
+                .isEqualTo(now.get().plus(Duration.ofHours(1)));
     }
 
     @Test
     void whatCannotBeWrittenCountsHere() {
         MemberModel cutOff = new MemberModel(model);
         cutOff.withoutLeader(true);
-        PasswordAttempts attempts = new PasswordAttempts(cutOff, passwords, () -> now);
+        LoginAttempts attempts = controller(cutOff).identities;
 
         for (int i = 0; i < 3; i++) {
-            assertThat(get(attempts.attempt(ID, "wrong " + i))).isEqualTo(Outcome.WRONG);
+            assertThat(get(attempts.password(ID, "wrong " + i))).isEqualTo(Outcome.WRONG);
         }
 
-        assertThat(get(attempts.attempt(ID, RIGHT))).isEqualTo(Outcome.LOCKED_OUT);
+        assertThat(get(attempts.password(ID, RIGHT))).isEqualTo(Outcome.LOCKED_OUT);
+    }
+
+    @Test
+    void neitherAFailureNorAnIdleStopGivesBackAnAttempt() {
+        MemberModel cutOff = new MemberModel(model);
+        cutOff.withoutLeader(true);
+        TestIdentities controller = controller(cutOff);
+        get(controller.identities.password(ID, "one"));
+
+        controller.broken = true;
+        assertThat(controller.identities.password(ID, RIGHT)).failsWithin(Duration.ofMinutes(1));
+        controller.broken = false;
+        get(controller.identities.password(ID, "two"));
+        controller.settle();
+        controller.idle();
+        get(controller.identities.password(ID, "two"));
+
+        assertThat(controller.status(ANNA).wrongPasswords()).isEqualTo(2);
+        get(controller.identities.password(ID, "three"));
+        assertThat(get(controller.identities.password(ID, RIGHT))).isEqualTo(Outcome.LOCKED_OUT);
     }
 
     @Test
     void allControllersLearnOfWrongPasswordsAsSoonAsThereIsALeader() {
         MemberModel cutOff = new MemberModel(model);
         cutOff.withoutLeader(true);
-        PasswordAttempts attempts = new PasswordAttempts(cutOff, passwords, () -> now);
-        get(attempts.attempt(ID, "wrong"));
-        get(attempts.attempt(ID, "wrong, too"));
+        LoginAttempts attempts = controller(cutOff).identities;
+        get(attempts.password(ID, "wrong"));
+        get(attempts.password(ID, "wrong, too"));
         assertThat(stored().wrongAttempts()).isZero();
 
         cutOff.withoutLeader(false);
         put(Samples.put(Samples.identity("somebody")));
 
         Awaitility.await().until(() -> stored().wrongAttempts() == 2);
-        assertThat(get(controller().attempt(ID, "wrong"))).isEqualTo(Outcome.WRONG);
-        assertThat(anna().disabled(now)).isTrue();
+        assertThat(get(controller().password(ID, "wrong"))).isEqualTo(Outcome.WRONG);
+        assertThat(anna().disabled(now.get())).isTrue();
     }
 
     @Test
     void withoutALimitNothingIsCounted() {
         policy(0, 0);
         for (int i = 0; i < 10; i++) {
-            get(controller().attempt(ID, "wrong"));
+            get(controller().password(ID, "wrong"));
         }
 
         assertThat(stored().wrongAttempts()).isZero();
-        assertThat(get(controller().attempt(ID, RIGHT))).isEqualTo(Outcome.RIGHT);
+        assertThat(get(controller().password(ID, RIGHT))).isEqualTo(Outcome.RIGHT);
     }
 
     private void policy(int attempts, int minutes) {

@@ -1,7 +1,7 @@
-package io.zitipekko.actors.controller.posture;
+package io.zitipekko.actors.controller.session;
 
-import io.zitipekko.actors.controller.event.EventBus;
-import io.zitipekko.actors.controller.session.AuthenticatedSession;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
+import io.zitipekko.actors.controller.posture.PostureResponse;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
@@ -15,64 +15,39 @@ import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.PostureData;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.transport.text.Cause;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Stores the posture answers of devices in the model. Every controller uses them to check service sessions, circuits
- * and terminators. They survive a restart, because SDKs send only changes. An answer that changes nothing is not
- * written. This class also keeps the last service sessions that were refused because of posture, in memory only.
- * Thread-safe.
+ * Takes the posture answers of devices. Those of legacy API sessions go into the model, where every controller uses them
+ * to check service sessions, circuits and terminators. They survive a restart, because SDKs send only changes. Those of
+ * sessions with access tokens go to the identity's actor, and from there to the routers. Thread-safe.
  */
-public final class Postures {
-    /** Maximum number of stored refusals for one identity. */
-    private static final int FAILURES = 100;
-
-    /**
-     * Maximum number of identities with stored refusals. If there are more, the identity whose last refusal is oldest
-     * is removed.
-     */
-    private static final int FAILED_IDENTITIES = 1000;
-
+public final class PostureReports {
     /** Attempts to write an answer while other requests change the same data. */
     private static final int TRIES = 20;
 
     private final Model model;
-    private final ReportedPostures reported;
+    private final LiveIdentities identities;
     private final InstantSource clock;
-    private final Map<IdentityId, Deque<FailedServiceRequest>> failures = new LinkedHashMap<>();
 
-    /**
-     * @param longestToken longest lifetime of access tokens and refresh tokens
-     * @param events tells which sessions got new tokens
-     */
-    public Postures(Model model, Duration longestToken, EventBus events, InstantSource clock) {
+    public PostureReports(Model model, LiveIdentities identities, InstantSource clock) {
         this.model = model;
-        this.reported = new ReportedPostures(longestToken, events, clock);
+        this.identities = identities;
         this.clock = clock;
-    }
-
-    /** The states of devices with access tokens, for the routers. */
-    public ReportedPostures reported() {
-        return reported;
     }
 
     /** Takes answers of the session's device. The stage completes when they take effect, or are on their way to the routers. */
@@ -88,10 +63,11 @@ public final class Postures {
                     .filter(response -> !(response instanceof PostureResponse.EndpointState))
                     .toList();
             // Routers would take an empty state for the report of a device that has reported too much.
-            if (!lasting.isEmpty()) {
-                reported.answered(id, session.identity().id(), lasting);
-            }
-            return CompletableFuture.completedFuture(null);
+            return lasting.isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : identities
+                            .reportPosture(session.identity().id(), id, lasting)
+                            .thenApply(changed -> null);
         }
         return answered(id, complete, clock.instant(), TRIES);
     }
@@ -152,28 +128,5 @@ public final class Postures {
         return Cause.of(failure) instanceof ModelException refusal
                 && Set.of(Kind.CONFLICT, Kind.NOT_UNIQUE, Kind.NOT_FOUND, Kind.REFERENCE_NOT_FOUND)
                         .contains(refusal.kind());
-    }
-
-    /** Stores the refusal of a service session. */
-    public void failed(IdentityId identity, FailedServiceRequest request) {
-        synchronized (failures) {
-            Deque<FailedServiceRequest> last =
-                    Objects.requireNonNullElseGet(failures.remove(identity), ArrayDeque::new);
-            failures.put(identity, last);
-            last.addLast(request);
-            if (last.size() > FAILURES) {
-                last.removeFirst();
-            }
-            if (failures.size() > FAILED_IDENTITIES) {
-                failures.remove(failures.keySet().iterator().next());
-            }
-        }
-    }
-
-    /** The last refusals for the identity at this controller, the oldest first. */
-    public List<FailedServiceRequest> failures(IdentityId identity) {
-        synchronized (failures) {
-            return List.copyOf(failures.getOrDefault(identity, new ArrayDeque<>()));
-        }
     }
 }

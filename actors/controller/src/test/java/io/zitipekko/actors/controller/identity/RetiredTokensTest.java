@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.oidc.grant;
+package io.zitipekko.actors.controller.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.actors.model.writer.MemberModel;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcClaimsBuilder;
 import java.time.Duration;
@@ -20,26 +21,21 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RetiredTokensTest {
-    private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
+    private static final Instant START = TestIdentities.START;
 
-    private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
-    private final ManualTime time = ManualTime.get(kit.system());
     private final InMemoryModel model = InMemoryModel.create();
-    private final AtomicReference<Instant> now = new AtomicReference<>(START);
-    private final ActorRef<RetiredTokens.Command> retired = kit.spawn(RetiredTokens.create(model, now::get));
+    private final MemberModel member = new MemberModel(model);
+    private final TestIdentities controller = new TestIdentities(member);
+    private final LiveIdentities identities = controller.identities;
 
     @AfterEach
     void stop() {
-        kit.shutdownTestKit();
+        controller.close();
     }
 
     private static OidcClaims token(String id, Instant issuedAt) {
@@ -57,8 +53,8 @@ class RetiredTokensTest {
     }
 
     private void pass(Duration duration) {
-        now.updateAndGet(last -> last.plus(duration));
-        time.timePasses(duration);
+        controller.settle();
+        controller.pass(duration);
     }
 
     private Collection<Revocation> revocations() {
@@ -68,7 +64,7 @@ class RetiredTokensTest {
     @Test
     void aTokenWorksOnForAMinuteAfterAnotherTookItsPlace() {
         OidcClaims first = token(RefreshChain.begin(), START);
-        retired.tell(new RetiredTokens.Retire(first, token(RefreshChain.next(first), START.plusSeconds(600))));
+        identities.refreshed(first, token(RefreshChain.next(first), START.plusSeconds(600)));
 
         pass(Duration.ofSeconds(650));
         assertThat(revocations()).isEmpty();
@@ -87,7 +83,7 @@ class RetiredTokensTest {
         OidcClaims last = token(RefreshChain.begin(), START);
         for (int i = 1; i <= 20; i++) {
             OidcClaims next = token(RefreshChain.next(last), START.plusSeconds(600L * i));
-            retired.tell(new RetiredTokens.Retire(last, next));
+            identities.refreshed(last, next);
             last = next;
         }
 
@@ -105,9 +101,9 @@ class RetiredTokensTest {
         OidcClaims first = token(RefreshChain.begin(), START);
         OidcClaims second = token(RefreshChain.next(first), START.plusSeconds(30));
         OidcClaims third = token(RefreshChain.next(second), START.plusSeconds(40));
-        retired.tell(new RetiredTokens.Retire(first, second));
-        retired.tell(new RetiredTokens.Retire(second, third));
-        retired.tell(new RetiredTokens.Retire(first, token(RefreshChain.next(first), START.plusSeconds(45))));
+        identities.refreshed(first, second);
+        identities.refreshed(second, third);
+        identities.refreshed(first, token(RefreshChain.next(first), START.plusSeconds(45)));
 
         pass(Duration.ofSeconds(120));
 
@@ -121,17 +117,19 @@ class RetiredTokensTest {
     void aTokenThatAnotherControllerReplacedStaysRevoked() {
         OidcClaims first = token(RefreshChain.begin(), START);
         OidcClaims second = token(RefreshChain.next(first), START.plusSeconds(600));
-        ActorRef<RetiredTokens.Command> other = kit.spawn(RetiredTokens.create(model, now::get));
-        other.tell(new RetiredTokens.Retire(second, token(RefreshChain.next(second), START.plusSeconds(610))));
-        pass(Duration.ofSeconds(690));
-        Awaitility.await().until(() -> revocations().size() == 1);
+        try (TestIdentities other = new TestIdentities(model, controller.now)) {
+            other.identities.refreshed(second, token(RefreshChain.next(second), START.plusSeconds(610)));
+            other.settle();
+            other.pass(Duration.ofSeconds(690));
+        }
+        assertThat(revocations()).hasSize(1);
 
-        retired.tell(new RetiredTokens.Retire(first, token(RefreshChain.next(first), START.plusSeconds(620))));
+        identities.refreshed(first, token(RefreshChain.next(first), START.plusSeconds(620)));
         pass(Duration.ofSeconds(20));
 
         Awaitility.await()
                 .untilAsserted(() -> assertThat(revocations()).singleElement().satisfies(written -> {
-                    assertThat(written.meta().createdAt()).isAfterOrEqualTo(START.plusSeconds(700));
+                    assertThat(identities.snapshots().replacedTokens()).isZero();
                     assertThat(written.ends(second.issuedAt())).isTrue();
                 }));
     }
@@ -140,7 +138,7 @@ class RetiredTokensTest {
     void veryManyLogInsOfOneIdentityDoNotFillTheModel() {
         List<Change> many = new ArrayList<>();
         many.add(Samples.put(Samples.identity("alice")));
-        for (int i = 0; i < RetiredTokens.MOST_OF_ONE; i++) {
+        for (int i = 0; i < ReplacedToken.MAX_CHAINS; i++) {
             many.add(new Change.Put<>(
                     Revocations.TYPE,
                     new Revocation(
@@ -156,17 +154,48 @@ class RetiredTokensTest {
                 .toCompletableFuture()
                 .join();
         OidcClaims first = token(RefreshChain.begin(), START.plusSeconds(20_000));
-        retired.tell(new RetiredTokens.Retire(first, token(RefreshChain.next(first), START.plusSeconds(20_600))));
+        identities.refreshed(first, token(RefreshChain.next(first), START.plusSeconds(20_600)));
 
         pass(Duration.ofSeconds(20_670));
 
-        Awaitility.await().untilAsserted(() -> assertThat(revocations()).hasSize(RetiredTokens.MOST_OF_ONE / 2 + 2));
+        Awaitility.await().untilAsserted(() -> assertThat(revocations()).hasSize(ReplacedToken.MAX_CHAINS / 2 + 2));
         assertThat(model.view().get(Revocations.TYPE, new RevocationId("alice")))
                 .hasValueSatisfying(joined -> {
                     assertThat(joined.type()).isEqualTo(Revocation.Type.IDENTITY);
                     assertThat(joined.ends(START.plusSeconds(4_999))).isTrue();
                     assertThat(joined.ends(START.plusSeconds(5_000))).isFalse();
                 });
+    }
+
+    @Test
+    void aReplacedTokenIsRevokedAlthoughItsActorStoppedAndNobodyLed() {
+        OidcClaims first = token(RefreshChain.begin(), START);
+        identities.refreshed(first, token(RefreshChain.next(first), START.plusSeconds(1)));
+        controller.settle();
+        controller.idle();
+        member.withoutLeader(true);
+        pass(Duration.ofSeconds(60));
+        assertThat(revocations()).isEmpty();
+
+        member.withoutLeader(false);
+        pass(Duration.ofSeconds(10));
+
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(revocations()).singleElement().matches(written -> written.ends(START)));
+    }
+
+    @Test
+    void aClientThatFloodsItsSessionWithRefreshesLosesTheGracePeriod() {
+        OidcClaims first = token(RefreshChain.begin(), START);
+        for (int i = 0; i < 10 * ApiSessionActor.MAX_REPLACED; i++) {
+            identities.refreshed(first, token(RefreshChain.next(first), START.plusSeconds(1)));
+        }
+        controller.settle();
+        assertThat(identities.snapshots().replacedTokens()).isEqualTo(2 * ApiSessionActor.MAX_REPLACED);
+
+        pass(Duration.ofSeconds(10));
+
+        assertThat(revocations()).hasSize(1);
     }
 
     @Test
@@ -182,12 +211,12 @@ class RetiredTokensTest {
                         List.of(new Change.Put<>(Revocations.TYPE, forGood, null)), Proposal.Author.CONTROLLER))
                 .toCompletableFuture()
                 .join();
-        retired.tell(new RetiredTokens.Retire(first, token(RefreshChain.next(first), START.plusSeconds(600))));
+        identities.refreshed(first, token(RefreshChain.next(first), START.plusSeconds(600)));
 
         pass(Duration.ofSeconds(670));
         Awaitility.await()
                 .untilAsserted(() -> assertThat(revocations()).singleElement().satisfies(written -> {
-                    assertThat(written.meta().createdAt()).isAfter(START);
+                    assertThat(identities.snapshots().replacedTokens()).isZero();
                     assertThat(written.issuedBefore()).isNull();
                 }));
     }

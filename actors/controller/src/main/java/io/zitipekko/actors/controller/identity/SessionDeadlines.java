@@ -1,10 +1,13 @@
-package io.zitipekko.actors.controller.session.store;
+package io.zitipekko.actors.controller.identity;
 
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.ApiSessionCertificate;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Session;
+import io.zitipekko.actors.model.policy.PostureAccess;
+import io.zitipekko.actors.model.posture.PostureRule;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
@@ -13,12 +16,22 @@ import io.zitipekko.transport.identity.Fingerprint;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Finds the time at which a session ends because the certificate of its log-in expires. Pure. */
-final class CertificateExpiry {
-    private CertificateExpiry() {}
+/** The times at which sessions lose their access, if the model does not change. Pure. */
+public final class SessionDeadlines {
+    private SessionDeadlines() {}
 
-    /** Empty for other log-ins, and if the identity's policy accepts expired certificates. */
-    static Optional<Instant> of(ModelView view, ApiSession session) {
+    /** A service session needs a policy that grants it, and a router that both the identity and the service may use. */
+    public static Instant ofPermission(ModelView view, Session session) {
+        return view.policies()
+                        .routers(session.identityId(), session.serviceId())
+                        .isEmpty()
+                ? PostureRule.NOT_AT_ALL
+                : PostureAccess.grantedUntil(
+                        view, session.apiSessionId(), session.identityId(), session.serviceId(), session.type());
+    }
+
+    /** The expiry of the login certificate. Empty for other logins, and if the policy accepts expired certificates. */
+    public static Optional<Instant> ofCertificate(ModelView view, ApiSession session) {
         Optional<Fingerprint> proved = loginCertificate(view, session);
         if (proved.isEmpty() || expiredAdmitted(view, session)) {
             return Optional.empty();
@@ -42,7 +55,7 @@ final class CertificateExpiry {
     }
 
     /** The certificate that opened the session; empty for other log-ins. */
-    static Optional<Fingerprint> loginCertificate(ModelView view, ApiSession session) {
+    public static Optional<Fingerprint> loginCertificate(ModelView view, ApiSession session) {
         boolean byCertificate = session.claimed() != null
                 || session.authenticatorId() != null
                         && view.get(Authenticators.TYPE, session.authenticatorId())
