@@ -15,13 +15,14 @@ import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Cause;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,8 +108,7 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
     /** Whether the change that is being written tells routers of a new leader. */
     private boolean announcing;
 
-    /** The changes that failed last time, and of which the log says so. */
-    private final Set<Purpose> warned = EnumSet.noneOf(Purpose.class);
+    private final Map<Purpose, LogOnce> warnings = new EnumMap<>(Purpose.class);
 
     public static Behavior<Command> create(
             ControllerSettings settings,
@@ -292,9 +292,10 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
         boolean announced = announcing;
         announcing = false;
         Purpose purpose = written.purpose();
+        LogOnce warning = warnings.computeIfAbsent(purpose, first -> new LogOnce());
         if (written.failure() != null) {
             newLeader |= announced && cluster.leads();
-            if (warned.add(purpose)) {
+            if (warning.isDue()) {
                 getContext()
                         .getLog()
                         .warn(
@@ -305,7 +306,7 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
             timers.startSingleTimer(Compare.INSTANCE, TRY_AGAIN);
             return this;
         }
-        if (warned.remove(purpose)) {
+        if (warning.clear()) {
             getContext().getLog().info("{}", purpose.done);
         }
         if (again) {

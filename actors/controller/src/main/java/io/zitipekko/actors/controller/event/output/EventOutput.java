@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.event.output;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.WaitingEvents;
+import io.zitipekko.transport.retry.LogOnce;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -37,8 +38,8 @@ public final class EventOutput implements AutoCloseable {
     private final EventBus.Subscription subscription;
     private final Thread writer;
     private volatile boolean closing;
-    /** Whether the last line could not be written. The failure is logged once, until writing works again. */
-    private boolean failing;
+    /** Cleared when writing works again. */
+    private final LogOnce failure = new LogOnce();
 
     /**
      * Starts to receive and write events.
@@ -121,7 +122,7 @@ public final class EventOutput implements AutoCloseable {
             for (byte[] line : json.lines(event, wanted)) {
                 lines.write(line);
             }
-            failing = false;
+            failure.clear();
             return true;
         } catch (IOException | RuntimeException e) {
             failed(e);
@@ -134,7 +135,7 @@ public final class EventOutput implements AutoCloseable {
         try {
             lines.write(json.dropped(count, clock.instant()));
             dropped.addAndGet(-count);
-            failing = false;
+            failure.clear();
             LOG.warn("events.{}: dropped {} events because the output is too slow", settings.name(), count);
         } catch (IOException | RuntimeException e) {
             failed(e);
@@ -142,8 +143,7 @@ public final class EventOutput implements AutoCloseable {
     }
 
     private void failed(Exception cause) {
-        if (!failing) {
-            failing = true;
+        if (failure.isDue()) {
             LOG.error("events.{} cannot be written, so events are dropped: {}", settings.name(), cause.toString());
         }
     }

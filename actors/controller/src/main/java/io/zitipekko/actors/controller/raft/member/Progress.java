@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.raft.member;
 
+import io.zitipekko.transport.retry.LogOnce;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -17,7 +18,7 @@ final class Progress {
     private long target = -1;
 
     private long since;
-    private boolean told;
+    private final LogOnce lagging = new LogOnce();
     private volatile Duration behind = Duration.ZERO;
 
     /**
@@ -45,8 +46,7 @@ final class Progress {
             since = clock.getAsLong();
         }
         behind = index >= leaderIndex ? Duration.ZERO : Duration.ofNanos(clock.getAsLong() - since);
-        if (tell && !told && behind.compareTo(LONG) >= 0) {
-            told = true;
+        if (tell && behind.compareTo(LONG) >= 0 && lagging.isDue()) {
             LOG.warn(
                     "{} has lagged behind the leader for {} s: it is at index {} of {}. Check its load,"
                             + " disk and network",
@@ -54,8 +54,7 @@ final class Progress {
                     behind.toSeconds(),
                     index,
                     leaderIndex);
-        } else if (told && behind.isZero()) {
-            told = false;
+        } else if (behind.isZero() && lagging.clear()) {
             LOG.info("{} has caught up with the leader", member);
         }
     }
