@@ -132,19 +132,22 @@ final class ApiSessionActor extends AbstractBehavior<ApiSessionActor.Command> {
     }
 
     private void onRefreshed(OidcClaims former, OidcClaims next) {
+        RevocationId chain = new RevocationId(RefreshChain.id(former));
         int own = state.replaced().size();
         long all = shared.snapshots().replacedTokens();
-        // If a client refreshes so fast that both tokens have the same time, a revocation by time would end both. Its
-        // first slower refresh ends them all.
-        if (!next.issuedAt().isAfter(former.issuedAt()) || own >= 2 * MAX_REPLACED || all >= 2 * MAX_REPLACED_OF_ALL) {
+        // A client that sends a token again changes nothing: it is revoked with the first refresh, or with a newer
+        // token.
+        boolean known = state.replaced().stream()
+                .anyMatch(token ->
+                        token.chain().equals(chain) && !token.issuedAt().isBefore(former.issuedAt()));
+        if (known || own >= 2 * MAX_REPLACED || all >= 2 * MAX_REPLACED_OF_ALL) {
             return;
         }
         Instant dueAt = own >= MAX_REPLACED || all >= MAX_REPLACED_OF_ALL
                 ? Instant.MIN
                 : next.issuedAt().plus(GRACE);
         List<ReplacedToken> replaced = new ArrayList<>(state.replaced());
-        replaced.add(new ReplacedToken(
-                new RevocationId(RefreshChain.id(former)), former.issuedAt(), former.expiresAt(), dueAt));
+        replaced.add(new ReplacedToken(chain, former.issuedAt(), former.expiresAt(), dueAt));
         publish(new State(state.identity(), state.lastUsed(), state.expiredIn(), List.copyOf(replaced)));
     }
 

@@ -159,9 +159,13 @@ public final class LiveIdentities implements LoginAttempts {
 
     /** Revokes the refresh token {@code former} a minute after {@code next} has replaced it. */
     public void refreshed(OidcClaims former, OidcClaims next) {
-        tell(
-                former.identityId(),
-                new IdentityProtocol.ToSession(former.apiSessionId(), new ApiSessionActor.Refreshed(former, next)));
+        // If a client refreshes so fast that both tokens have the same time, a revocation by time would end both. Its
+        // first slower refresh ends them all.
+        if (next.issuedAt().isAfter(former.issuedAt())) {
+            tell(
+                    former.identityId(),
+                    new IdentityProtocol.ToSession(former.apiSessionId(), new ApiSessionActor.Refreshed(former, next)));
+        }
     }
 
     /** Takes the answers of a device with access tokens. Completes with whether they have changed its state. */

@@ -105,7 +105,7 @@ class RetiredTokensTest {
         identities.refreshed(second, third);
         identities.refreshed(first, token(RefreshChain.next(first), START.plusSeconds(45)));
 
-        pass(Duration.ofSeconds(120));
+        pass(Duration.ofMinutes(2));
 
         Awaitility.await()
                 .untilAsserted(() -> assertThat(revocations()).singleElement().satisfies(written -> assertThat(
@@ -185,9 +185,21 @@ class RetiredTokensTest {
     }
 
     @Test
-    void aClientThatFloodsItsSessionWithRefreshesLosesTheGracePeriod() {
+    void aClientThatSendsItsTokenAgainAndAgainKeepsTheGracePeriod() {
         OidcClaims first = token(RefreshChain.begin(), START);
+        for (int i = 0; i < 2 * ApiSessionActor.MAX_REPLACED; i++) {
+            identities.refreshed(first, token(RefreshChain.next(first), START.plusSeconds(1)));
+        }
+
+        pass(Duration.ofSeconds(50));
+
+        assertThat(revocations()).isEmpty();
+    }
+
+    @Test
+    void aClientThatFloodsItsSessionWithChainsLosesTheGracePeriod() {
         for (int i = 0; i < 10 * ApiSessionActor.MAX_REPLACED; i++) {
+            OidcClaims first = token(RefreshChain.begin(), START);
             identities.refreshed(first, token(RefreshChain.next(first), START.plusSeconds(1)));
         }
         controller.settle();
@@ -195,7 +207,7 @@ class RetiredTokensTest {
 
         pass(Duration.ofSeconds(10));
 
-        assertThat(revocations()).hasSize(1);
+        Awaitility.await().untilAsserted(() -> assertThat(revocations()).hasSize(ApiSessionActor.MAX_REPLACED));
     }
 
     @Test
