@@ -19,6 +19,7 @@ import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.Csr;
@@ -167,10 +168,12 @@ public final class AuthenticatorRenewals {
                 .thenApply(commit -> {
                     if (keepsKey) {
                         // Keep no request: SDKs that cannot make a new key would renew again at each log-in.
-                        LOG.warn(
-                                "identity {} renewed its certificate with the old key, although a new"
-                                        + " key was requested: re-enroll it to replace the key",
-                                authenticator.identityId());
+                        LogLine.warn(LOG)
+                                .identity(authenticator.identityId())
+                                .log(
+                                        "identity {} renewed its certificate with the old key, although a new"
+                                                + " key was requested: re-enroll it to replace the key",
+                                        authenticator.identityId());
                     }
                     return null;
                 });

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
+import io.zitipekko.transport.logging.LogLine;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -23,12 +24,14 @@ record ControllerNames(Supplier<List<String>> controlAddresses) {
                 .map(address -> TransportAddress.parse(address).host())
                 .filter(host -> !isThisMachine(host) && CertificateNames.covers(issued.serverLeaf(), host))
                 .findFirst()
-                .ifPresent(host -> LOG.warn(
-                        "router {} was issued a server certificate for {}, which is a controller's"
-                                + " hostname: unless it runs on that host, delete the router, because it could"
-                                + " impersonate the controller",
-                        issued.answer().routerId(),
-                        host));
+                .ifPresent(host -> LogLine.warn(LOG)
+                        .router(issued.answer().routerId())
+                        .log(
+                                "router {} was issued a server certificate for {}, which is a controller's"
+                                        + " hostname: unless it runs on that host, delete the router, because it could"
+                                        + " impersonate the controller",
+                                issued.answer().routerId(),
+                                host));
         return issued;
     }
 

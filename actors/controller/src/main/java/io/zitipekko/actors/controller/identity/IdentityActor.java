@@ -21,6 +21,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureAnswers;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.Cause;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -247,7 +248,9 @@ final class IdentityActor extends AbstractBehavior<IdentityProtocol.Command> imp
         if (counted.failure() == null) {
             publish(state.with(turn.authenticator(), new WrongPasswords(0, wrong.last())));
         } else if (wrong.unwritten() > 0) {
-            LOG.warn("could not yet record a failed password attempt for identity {}", id, counted.failure());
+            LogLine.warn(LOG)
+                    .identity(id)
+                    .log("could not yet record a failed password attempt for identity {}", id, counted.failure());
         }
         if (turn instanceof CheckPassword check) {
             check.reply().complete(counted.outcome());
@@ -313,15 +316,13 @@ final class IdentityActor extends AbstractBehavior<IdentityProtocol.Command> imp
                     if (failure != null
                             && !(Cause.of(failure) instanceof ModelException refusal
                                     && refusal.kind() == ModelException.Kind.CONFLICT)) {
-                        shared.warnings()
-                                .tell(
+                        shared.warnings().tell(id, "lockout", more -> LogLine.warn(LOG)
+                                .identity(id)
+                                .log(
+                                        "could not re-enable identity {} after its lockout expired, retrying: {}{}",
                                         id,
-                                        "lockout",
-                                        more -> LOG.warn(
-                                                "could not re-enable identity {} after its lockout expired, retrying: {}{}",
-                                                id,
-                                                Cause.of(failure),
-                                                more));
+                                        Cause.of(failure),
+                                        more));
                     }
                 });
     }

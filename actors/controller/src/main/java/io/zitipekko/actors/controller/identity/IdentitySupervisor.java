@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -183,9 +184,10 @@ final class IdentitySupervisor extends AbstractBehavior<IdentitySupervisor.Comma
                 excess -= user.getValue();
                 tell(user.getKey(), new IdentityProtocol.Forget(part));
                 if (part == IdentityState.Part.DEVICES) {
-                    shared.warnings().tell("devices", "forgotten", more -> getContext()
-                            .getLog()
-                            .warn(
+                    shared.warnings().tell("devices", "forgotten", more -> LogLine.warn(
+                                    getContext().getLog())
+                            .identity(user.getKey())
+                            .log(
                                     "evicted the posture data of identity {}: posture data exceeds {} MiB, 1/16"
                                             + " of the heap. Until its devices report again, routers that connect later"
                                             + " will fail their posture checks. Set a larger ZITI_PEKKO_HEAP{}",

@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Revocations;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -88,11 +89,13 @@ record ReplacedToken(RevocationId chain, Instant issuedAt, Instant expiresAt, In
         }
         List<Revocation> older = chains.subList(0, chains.size() / 2);
         Instant until = Objects.requireNonNull(older.get(older.size() - 1).issuedBefore());
-        LOG.warn(
-                "identity '{}' has {} logins with refreshed tokens: revoking those up to {} to save memory",
-                identity.id(),
-                chains.size(),
-                until);
+        LogLine.warn(LOG)
+                .identity(identity.id())
+                .log(
+                        "identity '{}' has {} logins with refreshed tokens: revoking those up to {} to save memory",
+                        identity.id(),
+                        chains.size(),
+                        until);
         List<Change> changes = new ArrayList<>(Revocations.ofIdentity(identity, until, view));
         older.forEach(revocation -> changes.add(new Change.Delete(Revocations.TYPE, revocation.id())));
         return changes;

@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import java.time.Instant;
@@ -37,6 +38,9 @@ public final class LoginReports {
     }
 
     public void passed(LoginCheck.Passed passed, Method method, String remoteAddress) {
+        LogLine.debug(LOG)
+                .identity(passed.identity().id())
+                .log("login from {}: {} credential accepted", remoteAddress, method.wireName());
         publish(passed.identity().id(), passed.authenticatorId(), method, remoteAddress, "", passed.improperChain());
     }
 
@@ -66,10 +70,9 @@ public final class LoginReports {
                 .orElse("");
         // The reason may quote the client, such as the subject of its certificate.
         String plain = PlainText.of(reason);
-        told.tell(
-                remoteAddress,
-                whose + plain,
-                more -> LOG.info("login{} from {} refused: {}{}", whose, remoteAddress, plain, more));
+        told.tell(remoteAddress, whose + plain, more -> LogLine.info(LOG)
+                .identity(identityId)
+                .log("login{} from {} refused: {}{}", whose, remoteAddress, plain, more));
         publish(identityId, authenticatorId, method, remoteAddress, reason, false);
     }
 

@@ -2,6 +2,8 @@ package io.zitipekko.actors.controller.session;
 
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.logging.LogSubject;
 import java.util.Optional;
 
 /**
@@ -10,7 +12,7 @@ import java.util.Optional;
  * @param identity empty unless a token or the router's certificate proves it
  * @param service its id, or the text that the request has for a service that does not exist; empty if unknown
  */
-public record Parties(Optional<IdentityId> identity, String service) {
+public record Parties(Optional<IdentityId> identity, String service) implements LogSubject {
     public static final Parties UNKNOWN = new Parties(Optional.empty(), "");
 
     public Parties {
@@ -19,5 +21,10 @@ public record Parties(Optional<IdentityId> identity, String service) {
 
     public static Parties of(IdentityId identity, String service) {
         return new Parties(Optional.of(identity), service);
+    }
+
+    @Override
+    public void addFieldsTo(LogLine line) {
+        line.identity(identity.orElse(null)).service(service);
     }
 }

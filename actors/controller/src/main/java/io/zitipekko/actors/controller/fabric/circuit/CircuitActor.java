@@ -31,6 +31,7 @@ import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.trace.Span;
 import io.zitipekko.transport.trace.TraceHeader;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -151,7 +152,9 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             try {
                 verdict = opening.admit(context.getSelf().unsafeUpcast(), ingress.id(), request.message());
             } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-                LOG.debug("circuit request of {} cannot be decoded: {}", ingress, e.getMessage());
+                LogLine.debug(LOG)
+                        .router(ingress.id())
+                        .log("circuit request of {} cannot be decoded: {}", ingress, e.getMessage());
                 return Behaviors.stopped();
             }
             if (verdict instanceof CircuitAdmission.Refused refused) {
@@ -162,7 +165,10 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                         return Behaviors.receiveMessage(again -> create(state, opening, parent, request));
                     });
                 }
-                LOG.debug("circuit request from {} refused: {}", ingress, refused.text());
+                LogLine.debug(LOG)
+                        .about(refused.parties())
+                        .router(ingress.id())
+                        .log("circuit request from {} refused: {}", ingress, refused.text());
                 request.refuse(refused);
                 state.events()
                         .publish(ingress.refusal(state.now(), PolicyType.DIAL, refused.parties(), refused.text()));
@@ -392,7 +398,11 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         state.circuits().release(id, entry);
         request.fail(id, code, hint, failure);
         publish(failure, false);
-        LOG.debug("circuit {} failed: {}", id, failure.text());
+        LogLine.debug(LOG)
+                .circuit(id)
+                .about(dial)
+                .router(request.router().id())
+                .log("circuit {} failed: {}", id, failure.text());
         return Behaviors.stopped();
     }
 
@@ -445,6 +455,11 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         parent.tell(new Circuits.Settled(getContext().getSelf()));
         span.end();
         Behavior<Command> open = OpenCircuit.create(state, timers, entry, dial, plan(), status);
+        LogLine.debug(LOG)
+                .circuit(id)
+                .about(dial)
+                .router(request.router().id())
+                .log("circuit {} created over routers {}", id, status.nodes());
         state.events().publish(CircuitEvents.created(now, status, dial, plan(), cost, request.elapsed()));
         CircuitAccess.lost(entry, state.model().view(), now)
                 .ifPresent(reason -> getContext().getSelf().tell(new Remove(true, reason)));

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.Route;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -232,7 +233,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
     }
 
     private Behavior<CircuitActor.Command> rerouteFailed(String reason) {
-        LOG.debug("circuit {}: reroute failed: {}", status.id(), reason);
+        LogLine.debug(LOG).about(this::addFieldsTo).log("circuit {}: reroute failed: {}", status.id(), reason);
         Path failed = next;
         if (failed != null && !failed.sameWayAs(plan.path()) && works() && mayDecide()) {
             // The circuit only had to become cheaper. Some routers may use the new path already, so send the old
@@ -270,6 +271,9 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
                 status.tags(),
                 status.sockets());
         state.circuits().moved(entry, status, plan);
+        LogLine.debug(LOG)
+                .about(this::addFieldsTo)
+                .log("circuit {} rerouted over routers {}", status.id(), status.nodes());
         state.events().publish(CircuitEvents.of(state.now(), "pathUpdated", status, dial, plan));
         return this;
     }
@@ -305,7 +309,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
     }
 
     private Behavior<CircuitActor.Command> end(boolean now, String reason) {
-        LOG.debug("circuit {} removed: {}", status.id(), reason);
+        LogLine.debug(LOG).about(this::addFieldsTo).log("circuit {} removed: {}", status.id(), reason);
         Set<RouterId> nodes = new HashSet<>(plan.path().nodes());
         if (next != null) {
             nodes.addAll(next.nodes());
@@ -315,5 +319,9 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
         state.dialCosts().circuitClosed(status.terminatorId());
         state.events().publish(CircuitEvents.of(state.now(), "deleted", status, dial, plan));
         return Behaviors.stopped();
+    }
+
+    private void addFieldsTo(LogLine line) {
+        line.circuit(status.id()).about(dial).router(plan.path().ingress());
     }
 }

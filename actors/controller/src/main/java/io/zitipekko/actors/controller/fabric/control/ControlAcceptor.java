@@ -28,6 +28,7 @@ import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -197,8 +198,13 @@ public final class ControlAcceptor implements ChannelAcceptor {
         Optional<ConnectedRouter> older = state.routers().register(router);
         if (older.isPresent()) {
             // Close both. The router dials again and finds no other channel (protocol/03 section 6.2).
-            Routers.LOG.warn(
-                    "{} is connecting from {}, but {}", router, router.remoteAddress(), secondConnection(older.get()));
+            LogLine.warn(Routers.LOG)
+                    .router(router.id())
+                    .log(
+                            "{} is connecting from {}, but {}",
+                            router,
+                            router.remoteAddress(),
+                            secondConnection(older.get()));
             older.get().close("the router connected a second time");
             channel.close("the router is still connected");
             return new Refused();

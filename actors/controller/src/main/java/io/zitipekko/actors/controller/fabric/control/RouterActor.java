@@ -21,6 +21,7 @@ import io.zitipekko.transport.control.proto.Settings;
 import io.zitipekko.transport.control.proto.ValidateTerminatorsV2Request;
 import io.zitipekko.transport.control.proto.ValidateTerminatorsV2Response;
 import io.zitipekko.transport.control.proto.edge.ServerHello;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -174,13 +175,15 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     private void handle(Message message) {
         Optional<ControlRequests.Handler> handler = requests.handler(message.contentType());
         if (handler.isEmpty()) {
-            LOG.debug("{}: content type {} is not handled", router, message.contentType());
+            LogLine.debug(LOG)
+                    .router(router.id())
+                    .log("{}: content type {} is not handled", router, message.contentType());
             return;
         }
         try {
             handler.get().handle(router, message);
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            LOG.debug("{}: {} cannot be decoded: {}", router, message, e.getMessage());
+            LogLine.debug(LOG).router(router.id()).log("{}: {} cannot be decoded: {}", router, message, e.getMessage());
         }
     }
 
@@ -257,11 +260,13 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
                     .propose(new Proposal(invalid, Proposal.Author.CONTROLLER))
                     .whenComplete((commit, failure) -> {
                         if (failure != null) {
-                            LOG.warn(
-                                    "{}: could not remove {} invalid terminators: {}",
-                                    router,
-                                    invalid.size(),
-                                    failure.getMessage());
+                            LogLine.warn(LOG)
+                                    .router(router.id())
+                                    .log(
+                                            "{}: could not remove {} invalid terminators: {}",
+                                            router,
+                                            invalid.size(),
+                                            failure.getMessage());
                         }
                     });
         }
@@ -269,12 +274,14 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     }
 
     private void remove(TerminatorId id, RouterTerminatorState answer, List<Change> invalid) {
-        LOG.info(
-                "{}: removed terminator {}, which the router reports as invalid ({} {})",
-                router,
-                id,
-                answer.getReason(),
-                answer.getDetail());
+        LogLine.info(LOG)
+                .router(router.id())
+                .log(
+                        "{}: removed terminator {}, which the router reports as invalid ({} {})",
+                        router,
+                        id,
+                        answer.getReason(),
+                        answer.getDetail());
         if (!state.terminators().soft().remove(id)
                 && state.model()
                         .view()

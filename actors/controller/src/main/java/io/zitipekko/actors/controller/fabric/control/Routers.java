@@ -32,6 +32,7 @@ import io.zitipekko.transport.control.proto.edge.DataState;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.PlainText;
 import java.time.Duration;
 import java.util.HashMap;
@@ -186,17 +187,21 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         actors.put(router, actor);
         opened.handler().attach(actor);
         opened.channel().resumeReading();
-        LOG.info(
-                "{} connected from {}, version {}",
-                router,
-                router.status().remote(),
-                PlainText.of(router.status().version().toString()));
+        LogLine.info(LOG)
+                .router(router.id())
+                .log(
+                        "{} connected from {}, version {}",
+                        router,
+                        router.status().remote(),
+                        PlainText.of(router.status().version().toString()));
         if (state.hasEdge(router.id()) && !router.status().version().isAtLeast(FIRST_WITH_DATA_MODEL)) {
-            LOG.warn(
-                    "{} is older than OpenZiti {}: services that it hosts itself are unreachable, and it"
-                            + " refuses current SDKs. Upgrade it to 1.6 or newer",
-                    router,
-                    FIRST_WITH_DATA_MODEL);
+            LogLine.warn(LOG)
+                    .router(router.id())
+                    .log(
+                            "{} is older than OpenZiti {}: services that it hosts itself are unreachable, and it"
+                                    + " refuses current SDKs. Upgrade it to 1.6 or newer",
+                            router,
+                            FIRST_WITH_DATA_MODEL);
         }
         state.events().publish(event("router-online", router, "connected"));
         PeerStateChanges.Builder others = PeerStateChanges.newBuilder();
@@ -223,7 +228,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         actors.remove(router);
         apiSessions.tell(new ApiSessionPublisher.Disconnected(router));
         dataModel.tell(new DataModelPublisher.Disconnected(router));
-        LOG.info("{} disconnected: {}", router, closed.reason());
+        LogLine.info(LOG).router(router.id()).log("{} disconnected: {}", router, closed.reason());
         state.events().publish(event("router-offline", router, closed.reason()));
         if (state.routers().get(router.id()).isPresent()) {
             // The router has reconnected and was announced as healthy.
@@ -328,13 +333,17 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
     private void logBarred(Model.Commit commit, LostAccess lost) {
         List<Terminator> barred = state.terminators().soft().barred(commit, lost);
         for (Terminator terminator : barred.subList(0, Math.min(MOST_LOGGED, barred.size()))) {
-            LOG.warn(
-                    "terminator {} lost bind access: {}",
-                    terminator.id(),
-                    state.terminators()
-                            .soft()
-                            .refusal(terminator, commit.after())
-                            .orElse("its access has since been restored"));
+            LogLine.warn(LOG)
+                    .identity(terminator.hostId())
+                    .service(terminator.serviceId())
+                    .router(terminator.routerId())
+                    .log(
+                            "terminator {} lost bind access: {}",
+                            terminator.id(),
+                            state.terminators()
+                                    .soft()
+                                    .refusal(terminator, commit.after())
+                                    .orElse("its access has since been restored"));
         }
         if (barred.size() > MOST_LOGGED) {
             LOG.warn("{} more terminators lost bind access with this change", barred.size() - MOST_LOGGED);

@@ -17,6 +17,7 @@ import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.edge.DataState;
+import io.zitipekko.transport.logging.LogLine;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -260,9 +261,9 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
         }
         ConnectedRouter router = feed.router();
         feed.take(snapshot.messages(router.id(), keys.events(view), feed.headers()), snapshot.index());
-        getContext()
-                .getLog()
-                .info(
+        LogLine.info(getContext().getLog())
+                .router(router.id())
+                .log(
                         "sending router {} the data model at index {}: {} KiB in {} messages",
                         router.id(),
                         snapshot.index(),
@@ -433,9 +434,9 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
             feed.tellIndex(view.index());
             Instant since = feed.emptySince();
             if (since != null && since.plus(EMPTY_AT_MOST).isBefore(now)) {
-                getContext()
-                        .getLog()
-                        .warn(
+                LogLine.warn(getContext().getLog())
+                        .router(feed.router().id())
+                        .log(
                                 "router {} has had no data model since {} and is refusing SDKs: {}",
                                 feed.router().id(),
                                 since,

@@ -9,6 +9,7 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.Fault;
 import io.zitipekko.transport.control.proto.FaultSubject;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -164,7 +165,10 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
         if (!reported.source().equals(source)
                 || !newer.dest().equals(report.dest())
                 || Integer.compareUnsigned(newer.iteration(), report.iteration()) < 0) {
-            getContext().getLog().debug("link {}: ignored report from {}: {}", id, reported.source(), newer);
+            LogLine.debug(getContext().getLog())
+                    .router(reported.source())
+                    .link(id)
+                    .log("link {}: ignored report from {}: {}", id, reported.source(), newer);
             return this;
         }
         boolean redialed = newer.iteration() != report.iteration();

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.fabric.link;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -137,9 +138,10 @@ public final class Links extends AbstractBehavior<Links.Command> {
             listed.add(report.id());
             Known link = links.get(report.id());
             if (!state.trusts(source) || !state.trusts(report.dest())) {
-                getContext()
-                        .getLog()
-                        .debug(
+                LogLine.debug(getContext().getLog())
+                        .router(source)
+                        .link(report.id())
+                        .log(
                                 "{} reported a link to {}, but one of them is not a trusted router",
                                 source,
                                 report.dest());

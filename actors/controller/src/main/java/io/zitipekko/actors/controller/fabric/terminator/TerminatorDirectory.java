@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.type.Orphans;
 import io.zitipekko.actors.model.type.Terminators;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,7 +75,10 @@ public final class TerminatorDirectory implements TerminatorView {
             model.propose(new Proposal(List.of(change), Proposal.Author.CONTROLLER))
                     .whenComplete((commit, failure) -> {
                         if (failure != null) {
-                            LOG.warn("could not update invalid terminator {}: {}", t.id(), failure.getMessage());
+                            LogLine.warn(LOG)
+                                    .service(t.serviceId())
+                                    .router(t.routerId())
+                                    .log("could not update invalid terminator {}: {}", t.id(), failure.getMessage());
                         }
                     });
         });

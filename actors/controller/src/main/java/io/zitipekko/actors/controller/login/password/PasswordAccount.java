@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,8 +63,9 @@ public record PasswordAccount(
         return model.propose(new Proposal(changes, Proposal.Author.CONTROLLER))
                 .thenAccept(commit -> changes.stream()
                         .filter(change -> change.type() == Identities.TYPE)
-                        .forEach(lockout -> LOG.warn(
-                                "identity {} was locked out after too many failed login attempts", lockout.id())))
+                        .forEach(lockout -> LogLine.warn(LOG)
+                                .identity(lockout.id())
+                                .log("identity {} was locked out after too many failed login attempts", lockout.id())))
                 .exceptionallyCompose(failure -> retries > 0
                                 && Cause.of(failure) instanceof ModelException refusal
                                 && refusal.kind() == ModelException.Kind.CONFLICT

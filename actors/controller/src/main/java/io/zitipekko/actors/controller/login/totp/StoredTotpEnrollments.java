@@ -18,6 +18,7 @@ import io.zitipekko.actors.model.id.MfaId;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.transport.logging.LogLine;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -342,7 +343,7 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
                 .handle((commit, failure) -> {
                     if (failure == null) {
                         if (verdict.notice() != null) {
-                            LOG.warn(verdict.notice());
+                            LogLine.warn(LOG).identity(mfa.get().identityId()).log("{}", verdict.notice());
                         }
                         return CompletableFuture.completedFuture(result);
                     }

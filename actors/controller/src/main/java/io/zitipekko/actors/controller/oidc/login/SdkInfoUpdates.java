@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -74,7 +75,9 @@ final class SdkInfoUpdates {
                 .whenComplete((commit, failure) -> {
                     if (failure != null) {
                         // The next log-in sends the information again.
-                        LOG.debug("could not store the SDK info of identity {}", identity.id(), failure);
+                        LogLine.debug(LOG)
+                                .identity(identity.id())
+                                .log("could not store the SDK info of identity {}", identity.id(), failure);
                     }
                 });
     }

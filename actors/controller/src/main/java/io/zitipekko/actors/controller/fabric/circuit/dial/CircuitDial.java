@@ -7,6 +7,8 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.policy.StoredAccess;
 import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.logging.LogSubject;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,7 +33,8 @@ public record CircuitDial(
         String clientTag,
         Optional<IdentityId> identity,
         Optional<SessionAccess> access,
-        Optional<CircuitId> requestedId) {
+        Optional<CircuitId> requestedId)
+        implements LogSubject {
 
     public Parties parties() {
         return new Parties(identity, service.id().value());
@@ -78,5 +81,10 @@ public record CircuitDial(
             }
         });
         return fields;
+    }
+
+    @Override
+    public void addFieldsTo(LogLine line) {
+        line.identity(identity.orElse(null)).service(service.id()).serviceName(service.name());
     }
 }

@@ -41,6 +41,7 @@ import io.zitipekko.transport.control.proto.edge.UpdateTerminatorRequest;
 import io.zitipekko.transport.control.proto.edge.UpdateTunnelTerminatorRequest;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Handles terminators of SDKs and embedded tunnelers at a router (protocol/03 section 10): 20216, 20209, 20211, 20413,
@@ -57,6 +60,8 @@ import org.jspecify.annotations.Nullable;
  * them again when it reconnects.
  */
 public final class HostedTerminators implements ControlRequests.Subject {
+    private static final Logger LOG = LoggerFactory.getLogger(HostedTerminators.class);
+
     private static final int MAX_COST = 65535;
     /** Limit on instance id, secret and peer data together. All controllers keep them and tell each other. */
     static final int MAX_DETAILS = 4 * 1024;
@@ -253,6 +258,7 @@ public final class HostedTerminators implements ControlRequests.Subject {
     }
 
     private void refused(ConnectedRouter router, Parties parties, Refusal refusal) {
+        LogLine.debug(LOG).about(parties).router(router.id()).log("bind at {} refused: {}", router, refusal.text());
         state.events().publish(router.refusal(state.now(), PolicyType.BIND, parties, refusal.text()));
     }
 

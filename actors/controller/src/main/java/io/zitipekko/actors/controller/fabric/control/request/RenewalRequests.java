@@ -13,6 +13,7 @@ import io.zitipekko.transport.control.proto.edge.EnrollmentCertsResponse;
 import io.zitipekko.transport.control.proto.edge.EnrollmentExtendRouterRequest;
 import io.zitipekko.transport.control.proto.edge.EnrollmentExtendRouterVerifyRequest;
 import io.zitipekko.transport.control.proto.edge.Error;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
@@ -54,10 +55,9 @@ public final class RenewalRequests implements ControlRequests.Subject {
                 .whenComplete((certificates, failure) -> {
                     if (failure != null) {
                         String reason = String.valueOf(Cause.of(failure).getMessage());
-                        failures.tell(
-                                router.id(),
-                                reason,
-                                more -> LOG.warn("{}: certificates not renewed: {}{}", router, reason, more));
+                        failures.tell(router.id(), reason, more -> LogLine.warn(LOG)
+                                .router(router.id())
+                                .log("{}: certificates not renewed: {}{}", router, reason, more));
                     } else {
                         router.send(
                                 Lane.DEFAULT,

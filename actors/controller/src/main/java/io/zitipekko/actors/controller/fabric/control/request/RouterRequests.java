@@ -25,6 +25,7 @@ import io.zitipekko.transport.control.proto.InspectResponse;
 import io.zitipekko.transport.control.proto.Listeners;
 import io.zitipekko.transport.control.proto.RouterInterfacesUpdate;
 import io.zitipekko.transport.control.proto.VerifyRouter;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -156,7 +157,7 @@ public final class RouterRequests implements ControlRequests.Subject {
     }
 
     private void refused(ConnectedRouter router, String what) {
-        LOG.info("{}: dropped {}", router, what);
+        LogLine.info(LOG).router(router.id()).log("{}: dropped {}", router, what);
         state.events()
                 .publish(new AccessRefused(
                         state.now(),
