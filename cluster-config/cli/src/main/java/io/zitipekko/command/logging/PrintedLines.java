@@ -14,6 +14,7 @@ import org.slf4j.Logger;
  */
 final class PrintedLines extends PrintStream {
     private static final String FAILURE = "ziti-pekko: ";
+    private static final String PEKKO_ERROR = "[ERROR]";
     private static final int MAX_LINE = 16_000;
     private static final Pattern STACK_TRACE = Pattern.compile("\t|Caused by: ");
 
@@ -31,7 +32,7 @@ final class PrintedLines extends PrintStream {
 
     /**
      * {@link Throwable#printStackTrace} locks this stream, prints the exception itself by this method, and then each line
-     * of its trace. One entry takes their place.
+     * of its trace. One entry takes their place. Pekko prints a message with its trace in one call.
      */
     @Override
     public synchronized void println(@Nullable Object printed) {
@@ -42,7 +43,7 @@ final class PrintedLines extends PrintStream {
         } else if (!inStackTrace
                 || !STACK_TRACE.matcher(String.valueOf(printed)).lookingAt()) {
             inStackTrace = false;
-            super.println(printed);
+            lines.log(lines.take() + printed);
         }
     }
 
@@ -62,9 +63,15 @@ final class PrintedLines extends PrintStream {
                 }
                 return;
             }
-            String text = take().stripTrailing();
+            log(take());
+        }
+
+        void log(String printed) {
+            String text = printed.stripTrailing();
             if (text.startsWith(FAILURE)) {
                 log.error("{}", text.substring(FAILURE.length()));
+            } else if (text.startsWith(PEKKO_ERROR)) {
+                log.error("{}", text);
             } else if (!text.isEmpty()) {
                 log.warn("{}", text);
             }

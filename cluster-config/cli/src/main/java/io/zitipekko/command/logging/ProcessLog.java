@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import io.zitipekko.config.LogFormat;
 import io.zitipekko.node.logging.LogLevelSwitch;
+import java.io.PrintStream;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
@@ -34,9 +35,25 @@ public final class ProcessLog {
         appender.ifPresent(one -> one.use(format));
         boolean parsed = appender.filter(StandardErrorAppender::isParsed).isPresent();
         if (parsed) {
-            System.setErr(new PrintedLines(LoggerFactory.getLogger("stderr")));
+            PrintStream printed = new PrintedLines(LoggerFactory.getLogger("stderr"));
+            System.setErr(printed);
+            redirectPekko(printed);
         }
         return parsed;
+    }
+
+    /**
+     * While an actor system starts or stops, Pekko prints its warnings to Scala's console. That keeps the standard output
+     * of its first use. The real one must stay, because events may go there.
+     */
+    private static void redirectPekko(PrintStream printed) {
+        PrintStream out = System.out;
+        System.setOut(printed);
+        try {
+            var unused = scala.Console.out();
+        } finally {
+            System.setOut(out);
+        }
     }
 
     public static LogFormat format() {

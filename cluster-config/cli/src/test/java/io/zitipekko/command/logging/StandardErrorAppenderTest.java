@@ -166,13 +166,17 @@ final class StandardErrorAppenderTest {
         err.print("Exception in thread \"main\" ");
         uncaught.printStackTrace(err);
         err.println("a library's {} remark");
+        err.println((Object) "[ERROR] Pekko\n\tat its.trace");
         err.println("ziti-pekko: no such file");
 
         assertThat(objects())
                 .map(object ->
                         object.path("level").asText() + " " + object.path("msg").asText())
                 .containsExactly(
-                        "error Exception in thread \"main\"", "warning a library's {} remark", "error no such file");
+                        "error Exception in thread \"main\"",
+                        "warning a library's {} remark",
+                        "error [ERROR] Pekko\n\tat its.trace",
+                        "error no such file");
         assertThat(objects().get(0).path("stack").asText()).contains("inner", "suppressed");
     }
 
