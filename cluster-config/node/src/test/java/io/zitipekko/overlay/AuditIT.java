@@ -1,9 +1,13 @@
 package io.zitipekko.overlay;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.event.AlertEvent;
@@ -14,17 +18,21 @@ import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.router.RefusalReporter;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.node.logging.LogNames;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.logging.LogField;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,6 +43,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** A running network publishes each refusal and each change as an event, with subject, address, object and reason. */
 final class AuditIT {
@@ -217,6 +226,41 @@ final class AuditIT {
         assertThat(source).isNotNull();
         assertThat(source.remoteAddress()).startsWith("127.0.0.1:");
         assertThat(source.method()).isEqualTo("POST /edge/client/v1/enroll");
+    }
+
+    @Test
+    void theLogHasTheIdsOfAFailedDialAndFindsTheirNames() {
+        String service = overlay.service("unhosted");
+        // Another test deletes the common policy.
+        overlay.policy("service-policies", "dial-unhosted", "Dial", List.of("#clients"), List.of("@" + service));
+        ZitiContext client = overlay.connect(overlay.client("logged"));
+        String identity = overlay.identityId("logged");
+        List<Map<String, Object>> lines = new CopyOnWriteArrayList<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent line) {
+                if (line.getKeyValuePairs() != null) {
+                    lines.add(line.getKeyValuePairs().stream().collect(toMap(pair -> pair.key, pair -> pair.value)));
+                }
+            }
+        };
+        appender.start();
+        Logger log = (Logger) LoggerFactory.getLogger(RefusalReporter.class);
+        log.addAppender(appender);
+        try {
+            overlay.refusal(client, "unhosted");
+        } finally {
+            log.detachAppender(appender);
+        }
+
+        assertThat(lines)
+                .anySatisfy(fields ->
+                        assertThat(fields).containsEntry("identityId", identity).containsEntry("serviceId", service));
+        assertThat(LogNames.of(LogField.IDENTITY, identity)).contains("logged");
+        assertThat(LogNames.of(LogField.SERVICE, service)).contains("unhosted");
+        assertThat(LogNames.serviceId("unhosted")).contains(service);
+        assertThat(LogNames.of(LogField.ROUTER, identity)).isEmpty();
+        assertThat(LogNames.of(LogField.IDENTITY, " ")).isEmpty();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.zitipekko.transport.channel.ChannelKind;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.trace.Tracer;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
@@ -291,7 +292,9 @@ public final class EdgeChannels {
                                 cause));
                         return;
                     }
-                    LOG.debug("connected to router {} at {}", router.name(), dial.address());
+                    LogLine.debug(LOG)
+                            .routerName(router.name())
+                            .log("connected to router {} at {}", router.name(), dial.address());
                     EdgeChannel edge = made[0];
                     channel.closed().thenRun(() -> channels.remove(key, fresh));
                     fresh.complete(edge);

@@ -10,6 +10,7 @@ import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.ServiceSession;
 import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.edge.EdgeErrorCode;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.secret.KeyExchange;
@@ -270,7 +271,9 @@ final class Hosting implements ServiceBinding {
                         if (others.isEmpty()) {
                             refused(detail, session, cause);
                         } else {
-                            LOG.debug("{}; trying another router", cause.getMessage());
+                            LogLine.debug(LOG)
+                                    .serviceName(service)
+                                    .log("{}; trying another router", cause.getMessage());
                             others.forEach(other -> bind(detail, session, other));
                         }
                     } else {
@@ -296,9 +299,15 @@ final class Hosting implements ServiceBinding {
         }
         backoff.reset();
         withoutCode = false;
-        LOG.debug("service {} is bound at router {}", service, router.name());
+        LogLine.debug(LOG)
+                .serviceName(service)
+                .routerName(router.name())
+                .log("service {} is bound at router {}", service, router.name());
         if (retrying.clear()) {
-            LOG.info("service '{}' is hosted through router '{}'", service, router.name());
+            LogLine.info(LOG)
+                    .serviceName(service)
+                    .routerName(router.name())
+                    .log("service '{}' is hosted through router '{}'", service, router.name());
         }
         if (firstBound.complete(this)) {
             scheduleReview();
@@ -309,7 +318,7 @@ final class Hosting implements ServiceBinding {
                 lost = bound.remove(listener) && !stopped;
             }
             if (lost) {
-                LOG.debug("{}; rebinding", reason.getMessage());
+                LogLine.debug(LOG).serviceName(service).log("{}; rebinding", reason.getMessage());
                 search.reset();
                 scheduleReview();
                 refused(detail, session, reason);
@@ -384,7 +393,9 @@ final class Hosting implements ServiceBinding {
             retryScheduled = true;
         }
         if (alone) {
-            retrying.log(LOG::warn, "service '" + service + "' is not hosted, retrying: " + Explanation.of(failure));
+            retrying.log(
+                    LogLine.warn(LOG).serviceName(service)::log,
+                    "service '" + service + "' is not hosted, retrying: " + Explanation.of(failure));
         }
         retryAfter(backoff.next());
     }

@@ -3,6 +3,7 @@ package io.zitipekko.sdk.session;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
+import io.zitipekko.transport.logging.LogLine;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -24,10 +25,13 @@ final class Logout {
                         .orElseGet(() -> CompletableFuture.completedStage(failure)))
                 .thenAccept(failure -> {
                     if (failure != null) {
-                        LOG.debug(
-                                "could not delete API session {}: {}",
-                                login.sessionId(),
-                                ZitiException.unwrapped(failure).getMessage());
+                        LogLine.debug(LOG)
+                                .identity(login.identityId())
+                                .identityName(login.identityName())
+                                .log(
+                                        "could not delete API session {}: {}",
+                                        login.sessionId(),
+                                        ZitiException.unwrapped(failure).getMessage());
                     }
                 });
     }

@@ -13,6 +13,7 @@ import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
@@ -201,10 +202,13 @@ public final class SessionRefresher {
                             .exceptionallyCompose(failure -> Logout.of(client, loggedIn)
                                     .thenCompose(
                                             ended -> CompletableFuture.failedStage(ZitiException.unwrapped(failure))));
-            LOG.debug(
-                    "logged in as {}, {}",
-                    loggedIn.identityName(),
-                    loggedIn.token().isAccessToken() ? "by OIDC" : "with a legacy session");
+            LogLine.debug(LOG)
+                    .identity(loggedIn.identityId())
+                    .identityName(loggedIn.identityName())
+                    .log(
+                            "logged in as {}, {}",
+                            loggedIn.identityName(),
+                            loggedIn.token().isAccessToken() ? "by OIDC" : "with a legacy session");
             return identity.thenApply(own -> new Held(loggedIn, loggedIn.session(own)));
         });
     }

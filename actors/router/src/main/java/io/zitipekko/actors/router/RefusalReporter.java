@@ -6,6 +6,8 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.Alert;
 import io.zitipekko.transport.control.proto.Alerts;
+import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.logging.LogSubject;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import java.time.Instant;
@@ -54,15 +56,21 @@ public final class RefusalReporter {
         this.limiter = limiter;
     }
 
+    /** Records the refusal of a peer that is not known. */
+    public void refused(RequestKind door, String who, String from, String what, String reason) {
+        refused(door, LogSubject.NONE, who, from, what, reason);
+    }
+
     /**
      * Records a refusal.
      *
+     * @param about the fields of the log line
      * @param who the subject, as far as it is proved or claimed, e.g. {@code identity x}
      * @param from the peer's address, {@code host:port}
      * @param what the refused request
      * @param reason must not contain a secret
      */
-    public void refused(RequestKind door, String who, String from, String what, String reason) {
+    public void refused(RequestKind door, LogSubject about, String who, String from, String what, String reason) {
         counts.merge(door, 1L, Long::sum);
         Instant now = clock.instant();
         String name = door.name().toLowerCase(Locale.ROOT);
@@ -72,14 +80,16 @@ public final class RefusalReporter {
         }
         long more = leftOut.getAsLong();
         String others = more == 0 ? "" : " (and " + more + " more refusals suppressed)";
-        LOG.warn(
-                "{} refused: {} from {} asked for {}: {}{}",
-                name,
-                PlainText.of(who),
-                from,
-                PlainText.of(what),
-                PlainText.of(reason),
-                others);
+        LogLine.warn(LOG)
+                .about(about)
+                .log(
+                        "{} refused: {} from {} asked for {}: {}{}",
+                        name,
+                        PlainText.of(who),
+                        from,
+                        PlainText.of(what),
+                        PlainText.of(reason),
+                        others);
         Alert alert = Alert.newBuilder()
                 .setSourceType("self")
                 .setTimestamp(now.toEpochMilli())

@@ -6,6 +6,7 @@ import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.ServiceBinding;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.logging.LogLine;
 import java.util.concurrent.Callable;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.slf4j.Logger;
@@ -45,7 +46,7 @@ public final class HostCommand implements Callable<Integer> {
                 .bind(service, BindOptions.DEFAULTS.withKeepsTrying(true).withDecidesItself(true))
                 .to(Sink.foreach(target::serve))
                 .run(app.system()));
-        LOG.info("service {} is hosted on routers {}", service, binding.routers());
+        LogLine.info(LOG).serviceName(service).log("service {} is hosted on routers {}", service, binding.routers());
         return Foreground.untilStopped(
                 () -> binding.unbind().thenCompose(d -> {
                     app.system().terminate();

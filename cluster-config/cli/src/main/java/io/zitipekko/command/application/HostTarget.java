@@ -6,6 +6,8 @@ import io.zitipekko.sdk.host.IncomingConnection;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.DialException;
 import io.zitipekko.transport.dial.TcpDialer;
+import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.logging.LogSubject;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
@@ -44,7 +46,9 @@ record HostTarget(ActorSystem<?> system, TransportAddress address) {
                 .run(system)
                 .whenComplete((connection, failure) -> {
                     if (failure == null) {
-                        LOG.debug("{}: circuit {} from {}", client.service(), client.circuitId(), name(client));
+                        LogLine.debug(LOG)
+                                .about(fields(client))
+                                .log("{}: circuit {} from {}", client.service(), client.circuitId(), name(client));
                         accepted.complete(client.flow());
                         return;
                     }
@@ -65,11 +69,17 @@ record HostTarget(ActorSystem<?> system, TransportAddress address) {
     }
 
     private static void refuse(IncomingConnection client, String reason) {
-        FAILURES.tell(
-                client.service(),
-                reason,
-                more -> LOG.warn("{}: connection from {} failed: {}{}", client.service(), name(client), reason, more));
+        FAILURES.tell(client.service(), reason, more -> LogLine.warn(LOG)
+                .about(fields(client))
+                .log("{}: connection from {} failed: {}{}", client.service(), name(client), reason, more));
         client.refuse(reason);
+    }
+
+    private static LogSubject fields(IncomingConnection client) {
+        return line -> line.circuit(client.circuitId())
+                .identity(client.dialerIdentityId().orElse(null))
+                .identityName(client.dialerIdentityName().orElse(null))
+                .serviceName(client.service());
     }
 
     private static String name(IncomingConnection client) {

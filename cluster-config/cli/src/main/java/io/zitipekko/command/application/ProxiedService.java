@@ -4,6 +4,7 @@ import io.zitipekko.actors.router.tunnel.config.AppData;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
@@ -43,11 +44,14 @@ final class ProxiedService {
                 })
                 .whenComplete((found, failure) -> {
                     if (failure == null) {
-                        LOG.info("service {} is offered at {}", name, AddressText.of(port));
+                        LogLine.info(LOG)
+                                .serviceName(name)
+                                .log("service {} is offered at {}", name, AddressText.of(port));
                         return;
                     }
                     retrying.log(
-                            LOG::warn, "service '" + name + "' is unavailable, retrying: " + Explanation.of(failure));
+                            LogLine.warn(LOG).serviceName(name)::log,
+                            "service '" + name + "' is unavailable, retrying: " + Explanation.of(failure));
                     app.system()
                             .scheduler()
                             .scheduleOnce(
@@ -70,9 +74,15 @@ final class ProxiedService {
                 if (failure != null) {
                     String reason =
                             String.valueOf(ZitiException.unwrapped(failure).getMessage());
-                    failures.tell(name, reason, more -> LOG.warn("{}: {}{}", name, reason, more));
+                    failures.tell(name, reason, more -> LogLine.warn(LOG)
+                            .serviceName(name)
+                            .log("{}: {}{}", name, reason, more));
                 } else {
-                    LOG.debug("{}: circuit {} via router {}", name, connection.circuitId(), connection.router());
+                    LogLine.debug(LOG)
+                            .circuit(connection.circuitId())
+                            .serviceName(name)
+                            .routerName(connection.router())
+                            .log("{}: circuit {} via router {}", name, connection.circuitId(), connection.router());
                 }
             });
             return connected;

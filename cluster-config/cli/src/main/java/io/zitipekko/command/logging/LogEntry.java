@@ -28,13 +28,16 @@ record LogEntry(
     /** A peer may have chosen an id. */
     private static final int MAX_FIELD = 1_000;
 
-    /** Looks up the names that the statement did not give. */
+    /** Looks up the names and ids that the statement did not give. */
     static LogEntry of(ILoggingEvent event) {
         List<KeyValuePair> pairs = Objects.requireNonNullElse(event.getKeyValuePairs(), List.of());
         Map<String, String> fields = new LinkedHashMap<>();
         for (LogField field : LogField.values()) {
             String id = value(pairs, field.idKey());
             String name = value(pairs, field.nameKey());
+            if (field == LogField.SERVICE && id == null && name != null) {
+                id = LogNames.serviceId(name).orElse(null);
+            }
             if (id != null) {
                 fields.put(field.idKey(), id);
                 name = name == null ? LogNames.of(field, id).orElse(null) : name;

@@ -7,6 +7,7 @@ import io.zitipekko.config.RouterConfig;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.node.router.RouterNode;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.ProgramName;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -104,10 +105,12 @@ public final class RouterCommand {
                 warnings.forEach(LOG::warn);
                 accepted.apply(LOG::warn);
                 RouterNode node = Foreground.await(RouterNode.start(settings, Clock.systemUTC()));
-                LOG.info(
-                        "router {} listens at {}",
-                        settings.id(),
-                        node.running().listeners().keySet());
+                LogLine.info(LOG)
+                        .router(settings.id())
+                        .log(
+                                "router {} listens at {}",
+                                settings.id(),
+                                node.running().listeners().keySet());
                 CompletableFuture<?> restart = node.running().restart().toCompletableFuture();
                 stop.set(node::stop);
                 int code = Foreground.untilStopped(

@@ -27,6 +27,10 @@ import java.util.function.Supplier;
 public final class LogNames {
     private interface Source {
         Optional<String> name(LogField field, String id);
+
+        default Optional<String> serviceId(String name) {
+            return Optional.empty();
+        }
     }
 
     private static final List<Source> SOURCES = new CopyOnWriteArrayList<>();
@@ -50,14 +54,24 @@ public final class LogNames {
 
     /** Uses a router's data model until the router has stopped. */
     public static void addRouter(StreamedDataModel model, CompletionStage<?> stopped) {
-        add(
-                (field, id) -> switch (field) {
-                    case IDENTITY -> model.identity(new IdentityId(id)).map(RouterDataModel.IdentityEntry::name);
-                    case SERVICE -> model.service(new ServiceId(id)).map(RouterDataModel.ServiceEntry::name);
-                    case ROUTER -> model.routerName(new RouterId(id));
-                    case CIRCUIT, LINK -> Optional.empty();
-                },
-                stopped);
+        add(new RouterSource(model), stopped);
+    }
+
+    private record RouterSource(StreamedDataModel model) implements Source {
+        @Override
+        public Optional<String> name(LogField field, String id) {
+            return switch (field) {
+                case IDENTITY -> model.identity(new IdentityId(id)).map(RouterDataModel.IdentityEntry::name);
+                case SERVICE -> model.service(new ServiceId(id)).map(RouterDataModel.ServiceEntry::name);
+                case ROUTER -> model.routerName(new RouterId(id));
+                case CIRCUIT, LINK -> Optional.empty();
+            };
+        }
+
+        @Override
+        public Optional<String> serviceId(String name) {
+            return model.serviceByName(name).map(service -> service.id().value());
+        }
     }
 
     private static void add(Source source, CompletionStage<?> stopped) {
@@ -73,5 +87,12 @@ public final class LogNames {
                         .filter(name -> !name.isEmpty())
                         .findFirst()
                 : Optional.empty();
+    }
+
+    /** A router's tunneler knows the services of its config file by name only. */
+    public static Optional<String> serviceId(String name) {
+        return SOURCES.stream()
+                .flatMap(source -> source.serviceId(name).stream())
+                .findFirst();
     }
 }

@@ -12,6 +12,7 @@ import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteResult;
 import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.transport.control.proto.Unroute;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.text.Cause;
@@ -102,10 +103,9 @@ public final class RouteHandler {
                     RouteException refusal = refusal(failure);
                     // The reason may name texts of the client.
                     String reason = PlainText.of(String.valueOf(refusal.getMessage()));
-                    failures.tell(
-                            route.getEgress().getDestination(),
-                            reason,
-                            more -> LOG.info("circuit {} cannot be routed here: {}{}", circuit, reason, more));
+                    failures.tell(route.getEgress().getDestination(), reason, more -> LogLine.info(LOG)
+                            .circuit(circuit)
+                            .log("circuit {} cannot be routed here: {}{}", circuit, reason, more));
                     return RouteResult.failure(
                             circuit.value(), route.getAttempt(), refusal.error(), refusal.getMessage());
                 })

@@ -35,6 +35,7 @@ import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.edge.StructuredError;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.trace.Span;
@@ -321,7 +322,7 @@ final class DialHandler {
 
     private void refuse(Message request, int connId, StructuredError error, String circuitId) {
         String reason = error.message().isEmpty() ? "circuit creation failed" : error.message();
-        connection.tellRefusal(RefusalReporter.RequestKind.DIAL, request, reason);
+        connection.tellRefusal(RefusalReporter.RequestKind.DIAL, request, reason, circuitId);
         connection.channel().reply(Lane.DEFAULT, request, Refusals.ofDial(connId, error, reason, circuitId));
     }
 
@@ -353,7 +354,11 @@ final class DialHandler {
         } else if (!allowed) {
             end.revoke("dial access lost");
         }
-        LOG.debug("circuit {} dialed by {}", circuit, connection);
+        LogLine.debug(LOG)
+                .circuit(circuit)
+                .about(connection)
+                .service(dial.grant.service())
+                .log("circuit {} dialed by {}", circuit, connection);
     }
 
     private Optional<Opened> ownEnd(Dial dial, CircuitId circuit, XgressAddress address) {

@@ -26,6 +26,8 @@ import io.zitipekko.transport.channel.ChannelHandler;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.logging.LogSubject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * An SDK's channel. Holds its connections by id and passes each message to its connection. Runs on the channel's
  * threads. Its tables are concurrent, because a channel may have several underlays.
  */
-public final class EdgeConnection implements ChannelHandler, HostChannel {
+public final class EdgeConnection implements ChannelHandler, HostChannel, LogSubject {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeConnection.class);
     private static final int LONGEST_TOKEN = 16 * 1024;
 
@@ -151,19 +153,21 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
     /** Reports the answer to the audit if it refuses a service. */
     void tellRefusal(RefusalReporter.RequestKind door, Message request, Message answer) {
         if (answer.contentType() == EdgeContentType.STATE_CLOSED) {
-            tellRefusal(door, request, Refusals.reason(answer));
+            tellRefusal(door, request, Refusals.reason(answer), "");
         }
     }
 
-    void tellRefusal(RefusalReporter.RequestKind door, Message request, String reason) {
+    void tellRefusal(RefusalReporter.RequestKind door, Message request, String reason, String circuitId) {
         EdgeSession owner = session;
+        Optional<ServiceId> service = owner == null ? Optional.empty() : requestedService(owner, request);
         services.parts()
                 .refusals()
                 .refused(
                         door,
+                        line -> line.circuit(circuitId).about(this).service(service.orElse(null)),
                         owner == null ? "unauthenticated client" : described(owner),
                         channel.peer().remoteAddress(),
-                        owner == null ? "a service" : service(owner, request),
+                        service.map(this::described).orElse("a service"),
                         reason);
     }
 
@@ -176,26 +180,33 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
                         .orElse(owner.identityId().toString());
     }
 
+    private String described(ServiceId id) {
+        return "service "
+                + services.parts()
+                        .model()
+                        .service(id)
+                        .map(known -> "'" + known.name() + "'")
+                        .orElse(id.toString());
+    }
+
     /** The service in a request's token, as far as the token is valid. */
-    private String service(EdgeSession owner, Message request) {
+    private Optional<ServiceId> requestedService(EdgeSession owner, Message request) {
         RouterDataModel model = services.parts().model();
         if (request.contentType() == EdgeContentType.CONNECT_V2) {
             return request.headers()
                     .string(EdgeHeader.SERVICE_ID)
                     .filter(EntityId::isPossible)
                     .flatMap(named -> model.service(new ServiceId(named)).or(() -> model.serviceByName(named)))
-                    .map(known -> "service '" + known.name() + "'")
-                    .orElse("a service");
+                    .map(RouterDataModel.ServiceEntry::id);
         }
         if (request.body().size() > LONGEST_TOKEN) {
-            return "a service";
+            return Optional.empty();
         }
         try {
-            ServiceId id = services.tokens().verify(request.bodyText(), owner).serviceId();
-            return "service "
-                    + model.service(id).map(known -> "'" + known.name() + "'").orElse(id.toString());
+            return Optional.of(
+                    services.tokens().verify(request.bodyText(), owner).serviceId());
         } catch (InvalidTokenException e) {
-            return "a service";
+            return Optional.empty();
         }
     }
 
@@ -231,7 +242,8 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
             case EdgeContentType.SUBSCRIBE_TO_SERVICE_UPDATES -> subscription(owner, subscription.subscribe());
             case EdgeContentType.UNSUBSCRIBE_FROM_SERVICE_UPDATES -> subscription(owner, subscription.unsubscribe());
             case EdgeContentType.RESYNC_POSTURE_STATE -> subscription(owner, subscription.resync());
-            default -> LOG.debug("{}: dropped a message of type {}", this, message.contentType());
+            default ->
+                LogLine.debug(LOG).about(this).log("{}: dropped a message of type {}", this, message.contentType());
         }
     }
 
@@ -393,7 +405,10 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
                 ended.add(entry);
             }
         });
-        ended.forEach(entry -> entry.end.revoke(text));
+        for (Entry entry : ended) {
+            entry.end.revoke(text);
+            LogLine.debug(LOG).about(this).service(entry.grant.service()).log("connection revoked: {}", text);
+        }
     }
 
     /** Closes the channel if its access token or certificate has expired or was revoked. */
@@ -440,7 +455,7 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
         if (channel.isClosed()) {
             return;
         }
-        LOG.info("{} closed: {}", this, reason);
+        LogLine.info(LOG).about(this).log("{} closed: {}", this, reason);
         try {
             endCircuits(reason);
         } finally {
@@ -472,6 +487,11 @@ public final class EdgeConnection implements ChannelHandler, HostChannel {
         List.copyOf(connections.values()).forEach(entry -> entry.end.onChannelClosed());
         List.copyOf(connections.keySet()).forEach(this::release);
         relays.clear();
+    }
+
+    @Override
+    public void addFieldsTo(LogLine line) {
+        session().ifPresent(owner -> line.identity(owner.identityId()));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.link.LinkHeaders;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.tls.TlsPeer;
@@ -86,6 +87,7 @@ public final class LinkAcceptor implements ChannelAcceptor {
             String claimed = hello.headers().string(LinkHeaders.ROUTER_ID).orElse("");
             refusals.refused(
                     RefusalReporter.RequestKind.LINK,
+                    line -> line.router(claimed),
                     "router '" + claimed + "'",
                     peer.remoteAddress(),
                     "a link",
@@ -130,10 +132,10 @@ public final class LinkAcceptor implements ChannelAcceptor {
         RouterId claimed = claimed(hello);
         LinkHandler handler = new LinkHandler(
                 registry,
-                reason -> unverified.tell(
-                        channel.peer().remote().getHostString(),
-                        reason,
-                        more -> LOG.info(
+                reason -> unverified.tell(channel.peer().remote().getHostString(), reason, more -> LogLine.info(LOG)
+                        .router(claimed)
+                        .link(linkId(hello))
+                        .log(
                                 "link {} from {} closed before it was verified: {}{}",
                                 PlainText.of(linkId(hello)),
                                 PlainText.of(claimed.value()),
@@ -184,6 +186,7 @@ public final class LinkAcceptor implements ChannelAcceptor {
     private void refuse(Channel channel, Hello hello, RouterId claimed, String why) {
         refusals.refused(
                 RefusalReporter.RequestKind.LINK,
+                line -> line.router(claimed).link(linkId(hello)),
                 "router '" + claimed + "'",
                 channel.peer().remoteAddress(),
                 "link " + linkId(hello),

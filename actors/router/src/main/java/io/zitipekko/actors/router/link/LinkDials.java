@@ -10,6 +10,7 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import io.zitipekko.transport.control.proto.Listener;
 import io.zitipekko.transport.link.LinkHeaders;
+import io.zitipekko.transport.logging.LogLine;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +61,12 @@ final class LinkDials {
                     LinkKey key = new LinkKey(dialer.localBinding(), PROTOCOL, peer, listener.getLocalBinding());
                     links.merge(key, new Possible(key, dialer, List.of(addressOf(listener))), Possible::with);
                 } catch (IllegalArgumentException e) {
-                    LOG.warn("router {} advertises a link listener that cannot be dialed: {}", peer, e.getMessage());
+                    LogLine.warn(LOG)
+                            .router(peer)
+                            .log(
+                                    "router {} advertises a link listener that cannot be dialed: {}",
+                                    peer,
+                                    e.getMessage());
                 }
             }
         }

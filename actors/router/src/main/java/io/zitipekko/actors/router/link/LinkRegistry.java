@@ -17,6 +17,7 @@ import io.zitipekko.transport.control.proto.Fault;
 import io.zitipekko.transport.control.proto.FaultSubject;
 import io.zitipekko.transport.control.proto.PeerStateChange;
 import io.zitipekko.transport.control.proto.PeerStateChanges;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
 import java.util.HashMap;
@@ -194,7 +195,8 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
                         }
                     });
                 case REMOVED -> removed(peer);
-                case UNRECOGNIZED -> getContext().getLog().warn("ignoring unknown state of peer {}", peer);
+                case UNRECOGNIZED ->
+                    LogLine.warn(getContext().getLog()).router(peer).log("ignoring unknown state of peer {}", peer);
             }
         }
         return this;
@@ -316,9 +318,9 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
         TransportAddress tried = w.address();
         Duration pause = w.failed();
         if (w.shouldLog(m.why())) {
-            getContext()
-                    .getLog()
-                    .warn(
+            LogLine.warn(getContext().getLog())
+                    .router(m.key().remote())
+                    .log(
                             "cannot open a link to router {} at {} (attempt {}): {}",
                             m.key().remote(),
                             tried,
@@ -357,7 +359,7 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
                                 && rejections.merge(link.key, 1, Integer::sum) <= MAX_REJECTIONS);
         attach(link, m.handlers());
         if (existing != null && rejected) {
-            getContext().getLog().info("{} is a duplicate of {}: closing it", link, existing);
+            LogLine.info(getContext().getLog()).about(link).log("{} is a duplicate of {}: closing it", link, existing);
             if (link.dialed) {
                 link.close("duplicate of link " + existing.id);
             } else {
@@ -374,7 +376,7 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
             w.up();
             timers.startSingleTimer(settledKey(link.key), new Settled(link), SETTLES_AFTER);
         }
-        getContext().getLog().info("{} is up ({})", link, link.key);
+        LogLine.info(getContext().getLog()).about(link).log("{} is up ({})", link, link.key);
         if (existing != null && !existing.isClosed()) {
             replaced(existing);
         }
@@ -396,7 +398,7 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
     }
 
     private void replaced(RouterLink old) {
-        getContext().getLog().info("{} was replaced", old);
+        LogLine.info(getContext().getLog()).about(old).log("{} was replaced", old);
         reports.duplicate(old);
         timers.startSingleTimer(
                 old,
@@ -430,7 +432,7 @@ public final class LinkRegistry extends AbstractBehavior<LinkRegistry.Command> {
         if (!current.remove(link.key, link)) {
             return this;
         }
-        getContext().getLog().info("{} is down: {}", link, m.reason());
+        LogLine.info(getContext().getLog()).about(link).log("{} is down: {}", link, m.reason());
         reports.lost(link);
         WantedLink w = wanted.get(link.key);
         timers.cancel(settledKey(link.key));

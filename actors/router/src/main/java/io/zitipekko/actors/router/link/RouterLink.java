@@ -10,6 +10,8 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.control.proto.LinkConn;
 import io.zitipekko.transport.control.proto.LinkConnState;
+import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.logging.LogSubject;
 import io.zitipekko.transport.xgress.XgressAddress;
 import io.zitipekko.transport.xgress.XgressContentType;
 import java.net.InetAddress;
@@ -20,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A link that is up, as a destination of the forwarder. Has one channel, or two for a split link. Thread-safe. Created
  * by the dialing or accepting side and owned by the {@link LinkRegistry}.
  */
-public final class RouterLink implements LinkPort {
+public final class RouterLink implements LinkPort, LogSubject {
     public final String id;
     public final LinkKey key;
     public final int iteration;
@@ -147,5 +149,10 @@ public final class RouterLink implements LinkPort {
     @Override
     public String toString() {
         return "link " + id + "#" + iteration + " " + (dialed ? "to " : "from ") + remote();
+    }
+
+    @Override
+    public void addFieldsTo(LogLine line) {
+        line.router(remote()).link(id);
     }
 }

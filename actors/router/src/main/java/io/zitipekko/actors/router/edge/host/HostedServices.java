@@ -18,6 +18,7 @@ import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Response;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.edge.StructuredError;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -265,9 +266,9 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
             if (answer.response() != null) {
                 judge(hosting, answer.response());
             } else {
-                getContext()
-                        .getLog()
-                        .debug("terminator {} has not been created yet: {}", answer.id(), answer.failure());
+                LogLine.debug(getContext().getLog())
+                        .about(hosting.terminator)
+                        .log("terminator {} has not been created yet: {}", answer.id(), answer.failure());
                 retryLater(hosting);
             }
         }
@@ -330,6 +331,7 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
         if (!first) {
             return;
         }
+        LogLine.debug(getContext().getLog()).about(t).log("terminator {} created", t.id());
         Duration pause = t.wantsBindSuccess() && !t.readyForBindSuccess()
                 ? CONFIRM_AFTER.minusNanos(System.nanoTime() - hosting.answeredAt)
                 : Duration.ZERO;
@@ -404,9 +406,9 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
             timers.startSingleTimer(inspectKey(id), new Inspect(id), ListenerInspection.PAUSE_AFTER_SILENCE);
             return this;
         }
-        getContext()
-                .getLog()
-                .info("{}: its SDK {}", hosting.terminator, silent ? "never responded" : "has no such listener");
+        LogLine.info(getContext().getLog())
+                .about(hosting.terminator)
+                .log("{}: its SDK {}", hosting.terminator, silent ? "never responded" : "has no such listener");
         end(hosting.terminator, null, "");
         return this;
     }
@@ -528,6 +530,7 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
         timers.cancel(inspectKey(t.id()));
         timers.cancel("retry " + t.id());
         removals.tell(new TerminatorRemovals.Remove(t.id()));
+        LogLine.debug(getContext().getLog()).about(t).log("terminator {} removed", t.id());
         if (why != null) {
             tell(t, Refusals.refused(t.connId(), why, body, ""));
         }

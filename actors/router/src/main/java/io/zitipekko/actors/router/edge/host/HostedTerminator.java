@@ -3,6 +3,8 @@ package io.zitipekko.actors.router.edge.host;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.router.edge.session.EdgeSession;
 import io.zitipekko.actors.router.edge.session.Grant;
+import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.logging.LogSubject;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,8 @@ public record HostedTerminator(
         boolean wantsBindSuccess,
         boolean readyForBindSuccess,
         boolean supportsInspect,
-        boolean relayed) {
+        boolean relayed)
+        implements LogSubject {
     /** The token of the API session. Uses the newest one, because an access token lasts minutes and a terminator may last days. */
     String apiSessionToken() {
         return connection.session().orElse(owner).token();
@@ -87,5 +90,10 @@ public record HostedTerminator(
     @Override
     public String toString() {
         return "HostedTerminator[" + id + ", " + grant + ", conn id " + Integer.toUnsignedString(connId) + "]";
+    }
+
+    @Override
+    public void addFieldsTo(LogLine line) {
+        line.identity(owner.identityId()).service(grant.service());
     }
 }

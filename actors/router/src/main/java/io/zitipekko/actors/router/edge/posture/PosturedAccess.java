@@ -14,6 +14,7 @@ import io.zitipekko.actors.router.edge.session.ServiceAccess;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.DevicePosture;
 import io.zitipekko.transport.edge.proto.PostureResponses;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Clock;
@@ -97,10 +98,12 @@ public final class PosturedAccess implements ServiceAccess {
         try {
             changed(
                     session.apiSessionId(),
-                    session,
+                    session.identityId(),
                     devices.answered(session, PostureResponses.parseFrom(message.bodyBytes())));
         } catch (InvalidProtocolBufferException e) {
-            LOG.debug("{}: dropped a posture response that cannot be read: {}", session, e.getMessage());
+            LogLine.debug(LOG)
+                    .identity(session.identityId())
+                    .log("{}: dropped a posture response that cannot be read: {}", session, e.getMessage());
         }
     }
 
@@ -111,25 +114,27 @@ public final class PosturedAccess implements ServiceAccess {
      */
     public void reported(DevicePosture posture) {
         ApiSessionId session = new ApiSessionId(posture.apiSessionId());
-        changed(session, session, devices.reported(session, new IdentityId(posture.identityId()), posture.state()));
+        IdentityId identity = new IdentityId(posture.identityId());
+        changed(session, identity, devices.reported(session, identity, posture.state()));
     }
 
-    /** @param who names the session in the log */
-    private void changed(ApiSessionId session, Object who, DevicePostures.Outcome outcome) {
+    private void changed(ApiSessionId session, IdentityId identity, DevicePostures.Outcome outcome) {
         if (outcome != DevicePostures.Outcome.KNOWN) {
-            LOG.debug("{}: its device reported a new state", who);
+            LogLine.debug(LOG).identity(identity).log("API session {}: its device reported a new state", session);
             if (devices.mustCheck(session)) {
                 tell(new PostureGuard.Changed(session));
             }
         }
         if (outcome == DevicePostures.Outcome.TOO_MUCH && warning.isDue()) {
-            LOG.warn(
-                    "{}: its posture report exceeds the memory limit ({} bytes per device, {} in total),"
-                            + " so the device is treated as having no posture data. Other devices may be affected"
-                            + " too: this is logged at most once a minute",
-                    who,
-                    DevicePostures.MAX_SIZE,
-                    DevicePostures.MAX_TOTAL);
+            LogLine.warn(LOG)
+                    .identity(identity)
+                    .log(
+                            "API session {}: its posture report exceeds the memory limit ({} bytes per device, {} in total),"
+                                    + " so the device is treated as having no posture data. Other devices may be affected"
+                                    + " too: this is logged at most once a minute",
+                            session,
+                            DevicePostures.MAX_SIZE,
+                            DevicePostures.MAX_TOTAL);
         }
     }
 }

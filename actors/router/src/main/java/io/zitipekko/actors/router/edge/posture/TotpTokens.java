@@ -5,6 +5,7 @@ import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.router.edge.session.EdgeSession;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.SignedTokens;
+import io.zitipekko.transport.logging.LogLine;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Instant;
@@ -38,9 +39,13 @@ final class TotpTokens {
                     && claims.getIssueTime() != null) {
                 return Optional.of(claims.getIssueTime().toInstant());
             }
-            LOG.debug("{}: the TOTP token has the wrong type or belongs to another session", session);
+            LogLine.debug(LOG)
+                    .identity(session.identityId())
+                    .log("{}: the TOTP token has the wrong type or belongs to another session", session);
         } catch (InvalidTokenException | ParseException e) {
-            LOG.debug("{}: TOTP token refused: {}", session, e.getMessage());
+            LogLine.debug(LOG)
+                    .identity(session.identityId())
+                    .log("{}: TOTP token refused: {}", session, e.getMessage());
         }
         return Optional.empty();
     }

@@ -2,6 +2,7 @@ package io.zitipekko.actors.router.tunnel.health;
 
 import io.zitipekko.actors.router.tunnel.config.HealthCheck;
 import io.zitipekko.actors.router.tunnel.health.Verdicts.Row;
+import io.zitipekko.transport.logging.LogLine;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,9 +107,9 @@ public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Co
         boolean wasPassing = row.isPassing();
         row.add(passed, clock.instant());
         if (passed != wasPassing) {
-            getContext()
-                    .getLog()
-                    .info(
+            LogLine.info(getContext().getLog())
+                    .serviceName(service)
+                    .log(
                             "service {}: health check {}",
                             service,
                             looked.failure().map(reason -> "failed: " + reason).orElse("passed"));

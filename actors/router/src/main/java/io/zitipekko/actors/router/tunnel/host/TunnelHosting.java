@@ -15,6 +15,7 @@ import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.EdgeError;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorResult;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelTerminatorResponseV2;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
@@ -258,7 +259,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
             end(known);
         }
         Hosting hosting = begin(wanted.withId(UUID.randomUUID().toString()));
-        LOG.info("hosting {}", hosting.terminator);
+        LogLine.info(LOG).service(hosting.terminator.service()).log("hosting {}", hosting.terminator);
         announce(hosting.terminator.id());
     }
 
@@ -284,7 +285,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
             tellRank(hosting);
         }
         show(hosting);
-        LOG.info("hosting {}", wanted);
+        LogLine.info(LOG).service(wanted.service()).log("hosting {}", wanted);
     }
 
     /** Its connections stay open while this router may host the service. */
@@ -298,7 +299,10 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
             getContext().stop(hosting.health);
         }
         removals.tell(new TerminatorRemovals.Remove(terminator.id()));
-        LOG.info("no longer hosting {}", terminator);
+        LogLine.info(LOG)
+                .service(terminator.service())
+                .serviceName(terminator.serviceName())
+                .log("no longer hosting {}", terminator);
     }
 
     private void show(Hosting hosting) {
@@ -407,7 +411,9 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     /** Tries again later, because policies for routers may change, and a router does not hear of them. */
     private void refused(Hosting hosting, String reason) {
         if (!parts.controllers().connected().isEmpty() && hosting.refusal.isDue(reason)) {
-            LOG.warn("{} has no terminator yet, retrying: {}", hosting.terminator, reason);
+            LogLine.warn(LOG)
+                    .service(hosting.terminator.service())
+                    .log("{} has no terminator yet, retrying: {}", hosting.terminator, reason);
         }
         String id = hosting.terminator.id();
         timers.startSingleTimer(id, new Again(id), hosting.backoff.next());

@@ -2,6 +2,7 @@ package io.zitipekko.actors.router.tunnel.proxy;
 
 import io.zitipekko.transport.dial.Datagram;
 import io.zitipekko.transport.dial.UdpSocket;
+import io.zitipekko.transport.logging.LogLine;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -136,11 +137,13 @@ final class DatagramPort {
         }
         if (!full) {
             full = true;
-            LOG.warn(
-                    "service {}: its UDP port has reached {} senders, so each new sender closes the"
-                            + " circuit that has been idle longest (a shorter udpIdleTimeout helps)",
-                    service,
-                    mostSenders);
+            LogLine.warn(LOG)
+                    .serviceName(service)
+                    .log(
+                            "service {}: its UDP port has reached {} senders, so each new sender closes the"
+                                    + " circuit that has been idle longest (a shorter udpIdleTimeout helps)",
+                            service,
+                            mostSenders);
         }
         Map.Entry<Client, Sender> silent;
         synchronized (senders) {
@@ -157,10 +160,12 @@ final class DatagramPort {
         try {
             silent.getValue().queue.fail(new IllegalStateException("evicted by a new sender"));
         } catch (IllegalStateException ended) {
-            LOG.debug(
-                    "service {}: the circuit of {} has already closed",
-                    service,
-                    silent.getKey().address());
+            LogLine.debug(LOG)
+                    .serviceName(service)
+                    .log(
+                            "service {}: the circuit of {} has already closed",
+                            service,
+                            silent.getKey().address());
         }
         return true;
     }

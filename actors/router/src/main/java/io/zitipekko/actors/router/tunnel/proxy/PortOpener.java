@@ -7,6 +7,7 @@ import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.dial.LocalInterface;
 import io.zitipekko.transport.eventloop.KeepAlive;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
@@ -104,10 +105,9 @@ final class PortOpener {
 
     private static void tellFailure(String service, Client client, String reason) {
         // Each service counts on its own, because all local programs have the same address.
-        TOLD.tell(
-                List.of(service, client.address().getAddress()),
-                reason,
-                more -> LOG.warn(
+        TOLD.tell(List.of(service, client.address().getAddress()), reason, more -> LogLine.warn(LOG)
+                .serviceName(service)
+                .log(
                         "service {}: a connection from {} failed: {}{}",
                         service,
                         AddressText.of(client.address()),

@@ -4,6 +4,7 @@ import io.zitipekko.actors.router.RouterSettings.ServicePort;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.router.tunnel.OpenCircuits;
 import io.zitipekko.actors.router.tunnel.TunnelParts;
+import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
@@ -152,7 +153,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
         ports.put(port, Optional.of(opened.opened()));
         getContext().pipeToSelf(opened.opened().ended(), (done, failure) -> new Ended(port, opened.opened()));
         failures.remove(port);
-        LOG.info("service {} is listening at {}", port.service(), port.bind());
+        LogLine.info(LOG).serviceName(port.service()).log("service {} is listening at {}", port.service(), port.bind());
         if (!wanted.ports().contains(port)) {
             close(port, opened.opened());
         }
@@ -169,12 +170,14 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
         }
         String reason = Explanation.of(failed.reason());
         if (!reason.equals(failures.put(port, reason))) {
-            LOG.warn(
-                    "service {} cannot listen at {}, retrying every {} s: {}",
-                    port.service(),
-                    port.bind(),
-                    RETRY_AFTER.toSeconds(),
-                    reason);
+            LogLine.warn(LOG)
+                    .serviceName(port.service())
+                    .log(
+                            "service {} cannot listen at {}, retrying every {} s: {}",
+                            port.service(),
+                            port.bind(),
+                            RETRY_AFTER.toSeconds(),
+                            reason);
         }
         timers.startSingleTimer("retry", Compare.INSTANCE, RETRY_AFTER);
         return this;
@@ -183,7 +186,9 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
     private void close(ServicePort port, OpenPort open) {
         ports.put(port, Optional.empty());
         getContext().pipeToSelf(open.close(), (done, failure) -> new Closed(port));
-        LOG.info("service {} is no longer listening at {}", port.service(), port.bind());
+        LogLine.info(LOG)
+                .serviceName(port.service())
+                .log("service {} is no longer listening at {}", port.service(), port.bind());
     }
 
     private Behavior<Command> onClosed(Closed closed) {
@@ -194,10 +199,12 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
     /** Opens a port again that has ended by itself. One that this actor closes has no value any more. */
     private Behavior<Command> onEnded(Ended ended) {
         if (ports.remove(ended.port(), Optional.of(ended.opened()))) {
-            LOG.warn(
-                    "service {}: its port {} closed, reopening it",
-                    ended.port().service(),
-                    ended.port().bind());
+            LogLine.warn(LOG)
+                    .serviceName(ended.port().service())
+                    .log(
+                            "service {}: its port {} closed, reopening it",
+                            ended.port().service(),
+                            ended.port().bind());
             timers.startSingleTimer(Compare.INSTANCE, Compare.INSTANCE, SETTLING);
         }
         return this;
