@@ -480,7 +480,7 @@
       <properties><skipTests>true</skipTests></properties>
     </profile>
     <profile>
-      <!-- Kills and cuts off members of the model log for some 40 minutes, and runs no other test: mvn -Pfaults -pl actors/cluster-tests -am verify [-Dziti.seed=7]. docs/internals/benchmarks.md, section Fault injection. -->
+      <!-- Kills and cuts off members of the Raft log for some 40 minutes, and runs no other test: mvn -Pfaults -pl actors/cluster-tests -am verify [-Dziti.seed=7]. docs/internals/benchmarks.md, section Fault injection. -->
       <id>faults</id>
       <!-- Each restart of a member leaves something in this one JVM. -->
       <properties><test.excluded/><ziti.faults>500</ziti.faults><surefire.jvm.extra>-Xmx5g -XX:MaxDirectMemorySize=12g</surefire.jvm.extra></properties>
