@@ -4,9 +4,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noConstructors;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -17,62 +20,47 @@ import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import java.net.http.HttpClient;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 
 /** The arrows of docs/internals/architecture.md and rules that a compiler cannot check. */
 @AnalyzeClasses(packages = "io.zitipekko", importOptions = ProductOnly.class)
 final class ArchitectureIT {
-    private static final String TRANSPORT = "io.zitipekko.transport..";
-    private static final String ACTORS = "io.zitipekko.actors..";
-    private static final String API = "io.zitipekko.api..";
-    private static final String SDK = "io.zitipekko.sdk..";
-    private static final String[] NODE = {
-        "io.zitipekko.node..", "io.zitipekko.config..", "io.zitipekko.command..", "io.zitipekko.quickstart.."
-    };
-
     @ArchTest
-    static final ArchRule transportKnowsNobody = noClasses()
+    static final ArchRule transportUsesNeitherHttpNorTypedActors = noClasses()
             .that()
-            .resideInAPackage(TRANSPORT)
+            .resideInAPackage("io.zitipekko.transport..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(
-                    ACTORS,
-                    API,
-                    SDK,
-                    NODE[0],
-                    NODE[1],
-                    NODE[2],
-                    NODE[3],
-                    "org.apache.pekko.http..",
-                    "org.apache.pekko.actor.typed..");
+            .resideInAnyPackage("org.apache.pekko.http..", "org.apache.pekko.actor.typed..");
 
     @ArchTest
-    static final ArchRule actorsKnowTransportOnly = noClasses()
+    static final ArchRule actorsUseNoHttp = noClasses()
             .that()
-            .resideInAPackage(ACTORS)
+            .resideInAPackage("io.zitipekko.actors..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(API, SDK, NODE[0], NODE[1], NODE[2], NODE[3], "org.apache.pekko.http..");
+            .resideInAPackage("org.apache.pekko.http..");
+
+    /** Maven refuses most other arrows between modules as cycles, but not these. */
+    @ArchTest
+    static final ArchRule actorsAndApiDoNotKnowTheSdk = noClasses()
+            .that()
+            .resideInAnyPackage("io.zitipekko.actors..", "io.zitipekko.api..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.zitipekko.sdk..");
 
     @ArchTest
-    static final ArchRule apiKnowsActorsAndTransport = noClasses()
+    static final ArchRule theSdkKnowsNeitherActorsNorApi = noClasses()
             .that()
-            .resideInAPackage(API)
+            .resideInAPackage("io.zitipekko.sdk..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(SDK, NODE[0], NODE[1], NODE[2], NODE[3]);
+            .resideInAnyPackage("io.zitipekko.actors..", "io.zitipekko.api..");
 
-    @ArchTest
-    static final ArchRule sdkKnowsTransportOnly = noClasses()
-            .that()
-            .resideInAPackage(SDK)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(ACTORS, API, NODE[0], NODE[1], NODE[2], NODE[3]);
-
-    /** The JDK's HTTP client tries only one address of a name, and its time-out covers only the headers. */
+    /** The JDK's HTTP client tries only one address of a name, and its timeout covers only the headers. */
     @ArchTest
     static final ArchRule httpsCallsAreMadeByOneClient = noClasses()
             .should()
@@ -96,9 +84,20 @@ final class ArchitectureIT {
             .dependOnClassesThat()
             .resideInAPackage("io.zitipekko.actors.controller..");
 
+    /** At every depth. A package and its own subpackages count as one part: it holds their shared types and wires them. */
     @ArchTest
-    static final ArchRule theRoomsOfActorsHaveNoCycle =
-            slices().matching("io.zitipekko.actors.(*)..").should().beFreeOfCycles();
+    static void siblingPackagesHaveNoCycle(JavaClasses classes) {
+        assertAll(withSiblingsBelow(classes.getPackage("io.zitipekko"))
+                .map(parent -> () -> slices().matching(parent.getName() + ".(*)..")
+                        .should()
+                        .beFreeOfCycles()
+                        .check(classes)));
+    }
+
+    private static Stream<JavaPackage> withSiblingsBelow(JavaPackage root) {
+        return Stream.concat(Stream.of(root), root.getSubpackagesInTree().stream())
+                .filter(parent -> parent.getSubpackages().size() > 1);
+    }
 
     @ArchTest
     static final ArchRule modelAndPolicyKnowNoPekko = noClasses()
