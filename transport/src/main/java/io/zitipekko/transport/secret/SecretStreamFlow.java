@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Completes when</b> the upstream of that direction completes, after the header is sent. Cancelling one direction
  * leaves the other open
  *
- * <p><b>Fails when</b> an upstream fails, or a received message is altered or out of order:
+ * <p><b>Fails when</b> an upstream fails, or a received message is altered or is out of order:
  * {@link SecretStreamException}
  *
  * <p>The keys serve one materialization. They are wiped when the peer's header has arrived. The state of the two

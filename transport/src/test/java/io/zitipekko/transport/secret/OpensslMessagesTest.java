@@ -119,7 +119,7 @@ class OpensslMessagesTest {
                 assertThatThrownBy(() -> other.decrypt(ByteString.fromArray(altered)))
                         .as("byte %d", at)
                         .isInstanceOf(SecretStreamException.class)
-                        .hasMessageContaining("altered or out of order");
+                        .hasMessageContaining("altered or is out of order");
             }
         }
     }

@@ -56,11 +56,11 @@ class FullSyncTest {
     }
 
     @Test
-    void theCircuitsOfOneRouterAreDividedAmongAllHeirs() {
-        CircuitTakeover heirs = new CircuitTakeover("gone", List.of("c1", "c2"));
+    void theCircuitsOfOneRouterAreDividedAmongAllControllers() {
+        CircuitTakeover takeover = new CircuitTakeover("gone", List.of("c1", "c2"));
         Map<String, Integer> circuits = new HashMap<>();
         for (long i = 0; i < 1000; i++) {
-            circuits.merge(heirs.heirOf(new CircuitId(new UUID(i * 7919, i).toString())), 1, Integer::sum);
+            circuits.merge(takeover.adopterOf(new CircuitId(new UUID(i * 7919, i).toString())), 1, Integer::sum);
         }
 
         assertThat(circuits.values()).hasSize(2).allMatch(count -> count > 400);
