@@ -1,8 +1,8 @@
 package io.zitipekko.api.client;
 
 import io.zitipekko.actors.controller.login.AuthQuery;
-import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.TokenAnswer;
+import io.zitipekko.actors.controller.login.external.ExternalTokens;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.api.http.caller.Challenge;
 import java.util.List;

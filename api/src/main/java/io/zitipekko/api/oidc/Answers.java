@@ -13,6 +13,7 @@ import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.answer.Envelope;
 import io.zitipekko.api.oidc.login.ResponseFormat;
 import io.zitipekko.api.oidc.page.LoginPage;
+import io.zitipekko.transport.text.Cause;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -111,7 +112,7 @@ public final class Answers {
         return request -> {
             try {
                 return handler.handle(request).exceptionally(failure -> {
-                    Throwable cause = BoundedWork.cause(failure);
+                    Throwable cause = Cause.of(failure);
                     if (cause instanceof ApiError error && ResponseFormat.isPage(request)) {
                         return ended(error);
                     }

@@ -128,7 +128,7 @@ final class ClientWorld implements AutoCloseable {
                 keys.getPrivate(),
                 List.of(new ServerChain(List.of(leaf), keys.getPrivate())),
                 TrustAnchors.of(List.of(root.certificate())));
-        NetworkCa authority = new NetworkCa("test", List.of(root.certificate()), signing);
+        NetworkCa authority = new NetworkCa("test", List.of(root.certificate()), signing, List.of());
         sessions = SessionServices.start(
                 kit.system(),
                 model,
@@ -140,11 +140,13 @@ final class ClientWorld implements AutoCloseable {
                         () -> signingKey,
                         TrustedKeys.only(() -> signingKey),
                         authority,
-                        EnrollmentSettings.of(List.of("tls:localhost:6262")),
+                        new EnrollmentSettings(
+                                Duration.ofHours(3), Duration.ofHours(3), () -> List.of("tls:localhost:6262")),
                         ControllerSettings.DEFAULT_TOTP_ISSUER,
                         new KeyFetch(KeyFetchSettings.DEFAULT, host -> List.of(), SystemRoots::trust, address -> {
                             throw new IOException("a test must not connect to " + address);
-                        })),
+                        }),
+                        Duration.ofHours(24)),
                 events,
                 Clock.systemUTC());
         ApiContext api = new ApiContext(

@@ -3,6 +3,7 @@ package io.zitipekko.api.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.controller.status.CircuitSockets;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
@@ -106,7 +107,8 @@ class FabricApiTest {
                         List.of(new LinkId("l")),
                         now,
                         now,
-                        Map.of()));
+                        Map.of(),
+                        CircuitSockets.UNKNOWN));
 
         JsonNode circuit = world.fabric("GET", "circuits?filter=clientId%3D%22client%22", "")
                 .data()

@@ -121,7 +121,7 @@ public final class ManagementWorld implements AutoCloseable {
                 TrustAnchors.of(List.of(root.certificate())));
         CertificateAuthority signing = root.issueIntermediate(
                 CertificateSubject.commonName("signing"), KeyPairs.p256(), "test", 0, YEAR.multipliedBy(2));
-        NetworkCa authority = new NetworkCa("test", List.of(root.certificate()), signing);
+        NetworkCa authority = new NetworkCa("test", List.of(root.certificate()), signing, List.of());
         SessionServices sessions = SessionServices.start(
                 kit.system(),
                 model,
@@ -133,11 +133,13 @@ public final class ManagementWorld implements AutoCloseable {
                         () -> signingKey,
                         TrustedKeys.only(() -> signingKey),
                         authority,
-                        EnrollmentSettings.of(List.of("tls:localhost:6262")),
+                        new EnrollmentSettings(
+                                Duration.ofHours(3), Duration.ofHours(3), () -> List.of("tls:localhost:6262")),
                         ControllerSettings.DEFAULT_TOTP_ISSUER,
                         new KeyFetch(KeyFetchSettings.DEFAULT, host -> List.of(), SystemRoots::trust, address -> {
                             throw new IOException("a test must not connect to " + address);
-                        })),
+                        }),
+                        Duration.ofHours(24)),
                 events,
                 Clock.systemUTC());
         identities = sessions.identities();

@@ -6,10 +6,13 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.login.NetworkCa;
+import io.zitipekko.actors.controller.login.external.KeyFetch;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.oidc.OidcServices;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.session.SessionSettings;
+import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.actors.controller.settings.TokenDurations;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
@@ -104,9 +107,13 @@ final class OidcWorld implements AutoCloseable {
                 Duration.ofMinutes(30),
                 "localhost:1280",
                 () -> signingKey,
+                () -> signingKey,
                 TrustedKeys.only(() -> signingKey),
-                new NetworkCa("test", List.of(root.certificate()), root),
-                EnrollmentSettings.of(List.of("tls:localhost:6262")));
+                new NetworkCa("test", List.of(root.certificate()), root, List.of()),
+                new EnrollmentSettings(Duration.ofHours(3), Duration.ofHours(3), () -> List.of("tls:localhost:6262")),
+                ControllerSettings.DEFAULT_TOTP_ISSUER,
+                KeyFetch.by(KeyFetchSettings.DEFAULT),
+                Duration.ofHours(24));
         SessionServices sessions =
                 SessionServices.start(kit.system(), model, ControllerCluster.alone("test"), settings, events, clock);
         passwords = sessions.passwords();

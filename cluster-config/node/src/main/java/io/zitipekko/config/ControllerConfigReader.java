@@ -3,6 +3,7 @@ package io.zitipekko.config;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
+import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.config.ControllerConfig.BindPoint;
 import io.zitipekko.config.ControllerConfig.Cluster;
 import io.zitipekko.config.ControllerConfig.WebServer;
@@ -414,18 +415,17 @@ public final class ControllerConfigReader {
                 smart.flatMap(s -> s.integer("minCostDelta", 0, 1_000_000)).orElse(d.smartMinCostDelta()));
     }
 
-    private static Map<String, List<ControllerSettings.ApiAddress>> apiAddresses(List<WebServer> web, String first) {
-        Map<String, List<ControllerSettings.ApiAddress>> out = new LinkedHashMap<>();
+    private static Map<String, List<Controller.ApiAddress>> apiAddresses(List<WebServer> web, String first) {
+        Map<String, List<Controller.ApiAddress>> out = new LinkedHashMap<>();
         for (WebServer server : web) {
             for (String binding : server.bindings()) {
                 // OpenZiti lists no address of the endpoint for Prometheus either.
                 if (!API_PATHS.containsKey(binding)) {
                     continue;
                 }
-                List<ControllerSettings.ApiAddress> at = out.computeIfAbsent(binding, b -> new ArrayList<>());
+                List<Controller.ApiAddress> at = out.computeIfAbsent(binding, b -> new ArrayList<>());
                 for (BindPoint p : server.bindPoints()) {
-                    var address =
-                            new ControllerSettings.ApiAddress("https://" + p.address() + API_PATHS.get(binding), "v1");
+                    var address = new Controller.ApiAddress("https://" + p.address() + API_PATHS.get(binding), "v1");
                     at.add(p.address().equals(first) ? 0 : at.size(), address);
                 }
             }

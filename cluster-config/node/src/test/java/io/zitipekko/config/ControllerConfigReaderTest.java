@@ -12,6 +12,7 @@ import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
 import io.zitipekko.actors.controller.settings.TokenDurations;
+import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertificateAuthority;
@@ -25,6 +26,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -150,10 +152,11 @@ final class ControllerConfigReaderTest {
         assertThat(settings.trustDomain()).isEqualTo(NodePki.TRUST_DOMAIN);
         assertThat(file.dataDir()).isEqualTo(Path.of("/var/lib/ziti/raft"));
         assertThat(settings.control())
-                .isEqualTo(new ControllerSettings.Control("0.0.0.0", 6262, TransportAddress.tls("localhost", 6262)));
+                .isEqualTo(new ControllerSettings.Control(
+                        "0.0.0.0", 6262, TransportAddress.tls("localhost", 6262), Optional.empty()));
         assertThat(settings.edgeApi().hostAndPort()).isEqualTo("localhost:1280");
         assertThat(settings.edgeApi().apiAddresses().get("edge-client"))
-                .containsExactly(new ControllerSettings.ApiAddress("https://localhost:1280/edge/client/v1", "v1"));
+                .containsExactly(new Controller.ApiAddress("https://localhost:1280/edge/client/v1", "v1"));
         assertThat(settings.apiSessionTimeout()).isEqualTo(Duration.ofMinutes(45));
         assertThat(settings.enrollment().identity()).isEqualTo(Duration.ofMinutes(200));
         assertThat(settings.enrollment().router()).isEqualTo(Duration.ofMinutes(1));
@@ -555,13 +558,41 @@ final class ControllerConfigReaderTest {
                         new EventOutputSettings(
                                 "audit",
                                 List.of(
-                                        new EventSubscription("entityChange", Set.of("services")),
-                                        new EventSubscription("edge.authentications", Set.of("fail")),
-                                        new EventSubscription("entityCount", Set.of())),
+                                        new EventSubscription(
+                                                "entityChange",
+                                                Set.of("services"),
+                                                EventSubscription.USAGE_BY_DIRECTION,
+                                                Optional.empty(),
+                                                Optional.empty(),
+                                                false,
+                                                EventSubscription.DEFAULT_INTERVAL),
+                                        new EventSubscription(
+                                                "edge.authentications",
+                                                Set.of("fail"),
+                                                EventSubscription.USAGE_BY_DIRECTION,
+                                                Optional.empty(),
+                                                Optional.empty(),
+                                                false,
+                                                EventSubscription.DEFAULT_INTERVAL),
+                                        new EventSubscription(
+                                                "entityCount",
+                                                Set.of(),
+                                                EventSubscription.USAGE_BY_DIRECTION,
+                                                Optional.empty(),
+                                                Optional.empty(),
+                                                false,
+                                                EventSubscription.DEFAULT_INTERVAL)),
                                 new EventOutputSettings.LogFile(Path.of("/var/log/audit.json"), 5 << 20, 3)),
                         new EventOutputSettings(
                                 "screen",
-                                List.of(new EventSubscription("circuit", Set.of())),
+                                List.of(new EventSubscription(
+                                        "circuit",
+                                        Set.of(),
+                                        EventSubscription.USAGE_BY_DIRECTION,
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        false,
+                                        EventSubscription.DEFAULT_INTERVAL)),
                                 new EventOutputSettings.StandardOutput()));
         assertThat(file.warnings())
                 .anyMatch(w -> w.contains("events.audit.subscriptions[3].type") && w.contains("'nonsense'"))

@@ -8,7 +8,6 @@ import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.enrollment.OpenEnrollments;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.Fabric;
-import io.zitipekko.actors.controller.fabric.control.ControlListenerProtocol;
 import io.zitipekko.actors.controller.fleet.FleetHost;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
@@ -72,6 +71,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
      */
     public record OpenModel(Model model, ControllerCluster cluster) {}
 
+    private final ActorSystem<?> system;
     private final ControllerSettings settings;
     private final SigningKeys signingKeys;
     private final Clock clock;
@@ -104,6 +104,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             Clock clock,
             CompletableFuture<Running> started) {
         super(context);
+        this.system = context.getSystem();
         this.settings = settings;
         this.signingKeys = signingKeys;
         this.clock = clock;
@@ -131,18 +132,14 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                     new ModelAudit(events, clock, cluster, settings.version().version()));
             NetworkKeys keys = new NetworkKeys(signingKeys, model);
             SessionSettings sessionSettings = sessionSettings(keys, model);
-            SessionServices sessions =
-                    SessionServices.start(getContext().getSystem(), model, cluster, sessionSettings, events, clock);
+            SessionServices sessions = SessionServices.start(system, model, cluster, sessionSettings, events, clock);
             OidcServices oidc = OidcServices.of(
                     model, sessionSettings, settings.tokens(), sessions, keys::certificates, events, clock);
             OpenEnrollments enrollments = new OpenEnrollments(
                     settings.nodeId(),
                     model,
                     sessions.enrollmentTokens(),
-                    getContext()
-                            .getSystem()
-                            .dispatchers()
-                            .lookup(DispatcherSelector.fromConfig("ziti.certificate-signing")),
+                    system.dispatchers().lookup(DispatcherSelector.fromConfig("ziti.certificate-signing")),
                     clock);
             enrollments.signAnew();
             signingKeys.onChange(enrollments::signAnew);
@@ -156,8 +153,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             Fabric fabric = Fabric.spawn(
                     getContext(), settings, model, cluster, sessions, signingKeys, events, clock, System::nanoTime);
             getContext().spawn(OwnEntry.create(settings, model, cluster, signingKeys, clock), "own-entry");
-            TlsServerProtocol control =
-                    ControlListenerProtocol.of(getContext().getSystem(), settings, fabric.acceptor());
+            TlsServerProtocol control = fabric.acceptor().protocol(system);
             settings.fleet().ifPresent(fleet -> getContext()
                     .spawn(FleetHost.create(fleet, settings, model, cluster, control, fabric.invitation()), "fleet"));
             Running running = new Running(
@@ -179,9 +175,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
         parts.forEach(getContext()::watch);
         ActorWatchdog watch = new ActorWatchdog(parts);
         // In the scheduler's own thread, because stuck actors may hold all others.
-        getContext()
-                .getSystem()
-                .scheduler()
+        system.scheduler()
                 .scheduleWithFixedDelay(
                         ActorWatchdog.INTERVAL,
                         ActorWatchdog.INTERVAL,
@@ -211,14 +205,9 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             return model;
         }
         LeaderGate gate = new LeaderGate(model, cluster, System::nanoTime);
-        getContext()
-                .getSystem()
-                .scheduler()
+        system.scheduler()
                 .scheduleWithFixedDelay(
-                        LOOK_FOR_LEADER_EVERY,
-                        LOOK_FOR_LEADER_EVERY,
-                        gate::look,
-                        getContext().getSystem().executionContext());
+                        LOOK_FOR_LEADER_EVERY, LOOK_FOR_LEADER_EVERY, gate::look, system.executionContext());
         return gate;
     }
 

@@ -19,20 +19,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Publishes an event for each changed entity of the model, with the author and the old and new state. */
-final class ModelAudit implements Consumer<Model.Commit> {
-    private final EventBus events;
-    private final InstantSource clock;
-    private final ControllerCluster cluster;
-    private final String version;
-
-    /** @param version version of this controller */
-    ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluster, String version) {
-        this.events = events;
-        this.clock = clock;
-        this.cluster = cluster;
-        this.version = version;
-    }
+/**
+ * Publishes an event for each changed entity of the model, with the author and the old and new state.
+ *
+ * @param version version of this controller
+ */
+record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluster, String version)
+        implements Consumer<Model.Commit> {
 
     /** A new leader also reports what it takes over from its predecessor: a change twice is better than none. */
     private boolean leads() {
@@ -99,7 +92,7 @@ final class ModelAudit implements Consumer<Model.Commit> {
         }
         if (entity instanceof Session session) {
             if (leads) {
-                events.publish(new SessionEvent(clock.instant(), what, session));
+                events.publish(new SessionEvent(clock.instant(), what, session, true));
             }
             return true;
         }

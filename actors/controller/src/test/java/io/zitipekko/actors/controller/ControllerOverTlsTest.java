@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.ServiceBuilder;
 import io.zitipekko.actors.model.id.RouterId;
@@ -51,6 +52,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -95,14 +97,14 @@ class ControllerOverTlsTest {
                 "ctrl1",
                 () -> identity,
                 "test",
-                new ControllerSettings.Control("127.0.0.1", 0, TransportAddress.tls("127.0.0.1", 6262)),
+                new ControllerSettings.Control(
+                        "127.0.0.1", 0, TransportAddress.tls("127.0.0.1", 6262), Optional.empty()),
                 new ControllerSettings.EdgeApi(
                         "127.0.0.1:1280",
                         Map.of(
                                 "edge-client",
-                                List.of(new ControllerSettings.ApiAddress(
-                                        "https://127.0.0.1:1280/edge/client/v1", "v1")))),
-                new ControllerSettings.Trust(authority, List.of(authority.certificate())),
+                                List.of(new Controller.ApiAddress("https://127.0.0.1:1280/edge/client/v1", "v1")))),
+                new ControllerSettings.Trust(authority, List.of(authority.certificate()), List.of()),
                 new VersionInfo("v2.1.0", "rev", "date", "linux", "amd64"));
         SigningKey signing = SigningKey.of(leaf, keys.getPrivate());
         CompletableFuture<ControllerGuardian.Running> started = new CompletableFuture<>();

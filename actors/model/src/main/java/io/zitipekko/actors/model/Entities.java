@@ -21,6 +21,11 @@ public interface Entities {
     /** Finds all entities with this value of a key, sorted by id. */
     <E extends Entity> List<E> findAll(EntityType<E> type, EntityType.Key<E> key, String value);
 
+    /** Finds all entities that refer to another one by this key, sorted by id. */
+    default <E extends Entity> List<E> findAll(EntityType<E> type, EntityType.Key<E> key, EntityId id) {
+        return findAll(type, key, id.value());
+    }
+
     /** The number of entities that {@link #findAll} would return. Does not read the entities. */
     int count(EntityType<?> type, EntityType.Key<?> key, String value);
 

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.model;
 
+import io.zitipekko.transport.text.Cause;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -59,6 +61,19 @@ public final class ModelException extends RuntimeException {
         this.kind = kind;
         this.field = Optional.ofNullable(field);
         this.value = Optional.ofNullable(value);
+    }
+
+    /** Whether a stage has failed with a refusal of one of these kinds. */
+    public static boolean is(Throwable failure, Kind... kinds) {
+        return Cause.of(failure) instanceof ModelException refusal
+                && Arrays.asList(kinds).contains(refusal.kind);
+    }
+
+    /** Whether a stage has failed because another entity has the same value in this field. */
+    public static boolean isTaken(Throwable failure, String field) {
+        return Cause.of(failure) instanceof ModelException refusal
+                && refusal.kind == Kind.NOT_UNIQUE
+                && refusal.field.equals(Optional.of(field));
     }
 
     public Kind kind() {

@@ -2,9 +2,8 @@ package io.zitipekko.api.client.factor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.login.AuthQuery;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
+import io.zitipekko.actors.controller.login.totp.TotpEnrollments;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
-import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.entity.Mfa;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -23,6 +22,7 @@ import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.answer.Envelope;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.http.caller.Caller;
+import io.zitipekko.transport.text.Cause;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -131,7 +131,7 @@ public final class MfaRoutes {
                         return ApiResponse.json(
                                 201, Envelope.of(made.put("id", mfa.id().value())));
                     }
-                    Throwable cause = BoundedWork.cause(failure);
+                    Throwable cause = Cause.of(failure);
                     if (cause instanceof ModelException refusal && refusal.kind() == ModelException.Kind.NOT_UNIQUE) {
                         throw ApiError.of("MFA_EXISTS", 409, "An MFA record already exists, try removing it");
                     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.oidc.login.AuthorizationRequest;
 import io.zitipekko.actors.controller.oidc.login.SecondFactors;
-import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Mfa;
@@ -18,6 +17,7 @@ import io.zitipekko.api.oidc.Answers;
 import io.zitipekko.api.oidc.OidcContext;
 import io.zitipekko.api.oidc.page.FactorPages;
 import io.zitipekko.api.oidc.page.LoginPage;
+import io.zitipekko.transport.text.Cause;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -76,7 +76,7 @@ public final class FactorRoutes {
                                 .answer(201)
                         : Answers.secret(json(enrollment)).withStatus(201);
             }
-            Throwable cause = BoundedWork.cause(failure);
+            Throwable cause = Cause.of(failure);
             if (cause instanceof ModelException refusal && refusal.kind() == ModelException.Kind.NOT_UNIQUE) {
                 throw enrolled();
             }

@@ -79,7 +79,8 @@ final class LoginBody {
                 configTypes(),
                 info("env", ENV_FIELDS),
                 info("sdk", SDK_FIELDS),
-                request.peer().remote().getAddress().getHostAddress());
+                request.peer().remote().getAddress().getHostAddress(),
+                false);
     }
 
     private List<String> configTypes() {

@@ -2,6 +2,7 @@ package io.zitipekko.api.fabric.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.actors.controller.status.CircuitSockets;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
@@ -295,6 +296,7 @@ class ValidationsTest {
                 List.of(),
                 Instant.EPOCH,
                 Instant.EPOCH,
-                Map.of());
+                Map.of(),
+                CircuitSockets.UNKNOWN);
     }
 }

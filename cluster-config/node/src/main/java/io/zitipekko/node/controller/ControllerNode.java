@@ -5,7 +5,7 @@ import io.zitipekko.actors.controller.event.access.ConnectionRefusals;
 import io.zitipekko.actors.controller.event.output.EventOutput;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.login.NetworkCa;
-import io.zitipekko.actors.controller.raft.ReplicatedModel;
+import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
@@ -268,7 +268,7 @@ public final class ControllerNode {
 
     /** Whether the other controllers have removed this one, so that another start is of no use. */
     public static boolean wasRemoved(ControllerConfig file) {
-        return ReplicatedModel.wasRemoved(file.dataDir());
+        return NetworkMarker.wasRemoved(file.dataDir());
     }
 
     /** Whether the network has an administrator. */

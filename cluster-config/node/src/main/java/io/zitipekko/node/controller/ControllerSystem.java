@@ -86,7 +86,7 @@ final class ControllerSystem {
 
     /** Whether the controller's data folder holds a log. */
     static boolean holdsLog(ControllerConfig file) {
-        return ReplicatedModel.holdsLog(file.dataDir());
+        return StoreFolder.holdsLog(file.dataDir());
     }
 
     /** Starts a controller that continues its log, or begins one alone. */

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
-import io.zitipekko.actors.controller.raft.ReplicatedModel;
+import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
@@ -111,7 +111,7 @@ final class MemberStart implements MemberCalls {
 
     /** The last run may have ended after its log had begun, but before this controller was a member. */
     private void finishJoining() {
-        if (doors.isPresent() && ReplicatedModel.joinedWithVote(file.dataDir())) {
+        if (doors.isPresent() && NetworkMarker.joinedWithVote(file.dataDir())) {
             joinOthers();
         }
     }

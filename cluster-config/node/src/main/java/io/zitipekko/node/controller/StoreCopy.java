@@ -1,6 +1,7 @@
 package io.zitipekko.node.controller;
 
 import io.zitipekko.actors.controller.raft.folder.LogTail;
+import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.text.Explanation;
@@ -49,7 +50,7 @@ public final class StoreCopy {
         try {
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 if (isWhole(data, target)) {
-                    StoreFolder.markBackup(target);
+                    NetworkMarker.markBackup(target);
                     return;
                 }
                 delete(target);

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
-import io.zitipekko.actors.controller.raft.ReplicatedModel;
+import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.config.RouterConfigReader;
@@ -88,7 +88,7 @@ final class ExistingNetworkIT {
 
         assertThat(ControllerImport.run(file, file.dataDir().resolve("mistyped.db"), Clock.systemUTC()))
                 .isCompletedExceptionally();
-        assertThat(ReplicatedModel.holdsLog(file.dataDir()))
+        assertThat(StoreFolder.holdsLog(file.dataDir()))
                 .as("a refused import has begun a network")
                 .isFalse();
         await(ControllerImport.run(file, file.openZitiStore().orElseThrow(), Clock.systemUTC()));

@@ -30,6 +30,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
@@ -42,6 +43,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -94,14 +96,14 @@ class ControllerDirectoryIT {
                     id,
                     () -> identity,
                     "test",
-                    new ControllerSettings.Control("0.0.0.0", 0, TransportAddress.tls(id, 1280)),
+                    new ControllerSettings.Control("0.0.0.0", 0, TransportAddress.tls(id, 1280), Optional.empty()),
                     new ControllerSettings.EdgeApi(
                             id + ":1280",
                             Map.of(
                                     "edge-client",
-                                    List.of(new ControllerSettings.ApiAddress(
+                                    List.of(new Controller.ApiAddress(
                                             "https://" + id + ":1280/edge/client/v1", "v1")))),
-                    new ControllerSettings.Trust(authority, List.of(authority.certificate())),
+                    new ControllerSettings.Trust(authority, List.of(authority.certificate()), List.of()),
                     new VersionInfo("v2.1.0", "rev", "date", "linux", "amd64"));
             return kit.spawn(OwnEntry.create(settings, written, cluster, keys, Clock.systemUTC()));
         }
@@ -290,8 +292,11 @@ class ControllerDirectoryIT {
         new Node("ctrl1").start(new FixedMembers("ctrl1", "ctrl1", List.of("ctrl1", "ctrl2")));
         awaitEntry("ctrl1");
         Node two = new Node("ctrl2");
-        EnrollmentTokens tokens =
-                new EnrollmentTokens(two.tokens(), "ctrl2:1280", new ControlAddresses("tls:ctrl2:1280", model));
+        EnrollmentTokens tokens = new EnrollmentTokens(
+                two.tokens(),
+                "ctrl2:1280",
+                new ControlAddresses("tls:ctrl2:1280", model),
+                () -> RootPins.of(List.of()));
 
         String token = tokens.issue(
                 "erott", "r1", "secret", Clock.systemUTC().instant().plusSeconds(60));

@@ -13,7 +13,7 @@ import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.raft.RaftSettings.Member;
-import io.zitipekko.actors.controller.raft.folder.StoreFolder;
+import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.type.Services;
@@ -519,7 +519,7 @@ class HighAvailabilityIT {
                 .hasMessageContaining("already reached index")
                 .hasMessageContaining("remove this controller from the cluster, empty the folder, and add it again");
 
-        StoreFolder.markBackup(controllers.dataDir("n2"));
+        NetworkMarker.markBackup(controllers.dataDir("n2"));
         assertThatThrownBy(() -> controllers.restart("n2")).hasMessageContaining("is a backup");
         List.of("n1", "n3").forEach(controllers::stop);
         SoleMember.of(controllers.dataDir("n2"), "", new Member("n2", "127.0.0.1:1"));

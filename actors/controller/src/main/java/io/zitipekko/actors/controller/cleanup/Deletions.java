@@ -72,14 +72,16 @@ public final class Deletions<M> {
      */
     public boolean over(@Nullable Throwable failure, M again) {
         underWay = false;
-        Throwable cause = failure == null ? null : Cause.of(failure);
-        if (cause == null
-                || cause instanceof ModelException refusal && refusal.kind() == ModelException.Kind.NOT_FOUND) {
+        if (failure == null || ModelException.is(failure, ModelException.Kind.NOT_FOUND)) {
             warning.clear();
             return true;
         }
         if (warning.isDue()) {
-            context.getLog().warn("could not write {}, retrying: {}", what, cause.toString());
+            context.getLog()
+                    .warn(
+                            "could not write {}, retrying: {}",
+                            what,
+                            Cause.of(failure).toString());
         }
         retry = context.scheduleOnce(RETRY, context.getSelf(), again);
         return false;

@@ -24,17 +24,4 @@ public record ClusterMember(
         long index,
         long checksum,
         Duration behind,
-        boolean differs) {
-    /** A member whose model is unknown, or is not compared. */
-    public ClusterMember(
-            String id,
-            String address,
-            boolean voter,
-            boolean leader,
-            boolean connected,
-            long index,
-            Duration behind,
-            boolean differs) {
-        this(id, address, voter, leader, connected, index, 0, behind, differs);
-    }
-}
+        boolean differs) {}

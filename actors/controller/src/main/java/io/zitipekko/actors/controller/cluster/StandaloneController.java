@@ -24,7 +24,7 @@ record StandaloneController(String self) implements ControllerCluster {
 
     @Override
     public List<ClusterMember> members() {
-        return List.of(new ClusterMember(self, "", true, true, true, -1, Duration.ZERO, false));
+        return List.of(new ClusterMember(self, "", true, true, true, -1, 0, Duration.ZERO, false));
     }
 
     @Override

@@ -23,7 +23,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,19 +51,13 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
     public sealed interface Command {}
 
     /** The entry may be out of date. */
-    private enum Compare implements Command {
-        INSTANCE
-    }
+    private record Compare() implements Command {}
 
     /** This controller leads now. */
-    private enum Leading implements Command {
-        INSTANCE
-    }
+    private record Leading() implements Command {}
 
     /** Controllers may have been removed. */
-    private enum Tidy implements Command {
-        INSTANCE
-    }
+    private record Tidy() implements Command {}
 
     private record Written(Purpose purpose, @Nullable Throwable failure) implements Command {}
 
@@ -137,14 +130,14 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
         this.keys = keys;
         this.clock = clock;
         ActorRef<Command> self = context.getSelf();
-        keys.onChange(() -> self.tell(Compare.INSTANCE));
+        keys.onChange(() -> self.tell(new Compare()));
         cluster.onLeadership(leads -> {
             if (leads) {
-                self.tell(Leading.INSTANCE);
+                self.tell(new Leading());
             }
         });
-        self.tell(Compare.INSTANCE);
-        timers.startTimerWithFixedDelay(Tidy.INSTANCE, TIDY_EVERY);
+        self.tell(new Compare());
+        timers.startTimerWithFixedDelay(new Tidy(), TIDY_EVERY);
     }
 
     @Override
@@ -238,14 +231,6 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
     }
 
     private Controller describe(String clusterAddress, @Nullable Controller stored) {
-        Map<String, List<Controller.ApiAddress>> apis = new HashMap<>();
-        settings.edgeApi()
-                .apiAddresses()
-                .forEach((binding, addresses) -> apis.put(
-                        binding,
-                        addresses.stream()
-                                .map(a -> new Controller.ApiAddress(a.url(), a.version()))
-                                .toList()));
         X509Certificate served = keys.served().certificate();
         List<Controller.SigningCertificate> certificates = certificates(served);
         return new Controller(
@@ -259,7 +244,7 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
                 name(served),
                 clusterAddress,
                 settings.control().advertise().toString(),
-                apis,
+                settings.edgeApi().apiAddresses(),
                 certificates,
                 settings.version().release(),
                 settings.preferredLeader());
@@ -303,7 +288,7 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
                                 purpose.lacking,
                                 Cause.of(written.failure()).getMessage());
             }
-            timers.startSingleTimer(Compare.INSTANCE, TRY_AGAIN);
+            timers.startSingleTimer(new Compare(), TRY_AGAIN);
             return this;
         }
         if (warning.clear()) {

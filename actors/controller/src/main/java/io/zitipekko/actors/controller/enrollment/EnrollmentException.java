@@ -66,6 +66,10 @@ public final class EnrollmentException extends RuntimeException {
         this.cause = Optional.ofNullable(cause);
     }
 
+    static EnrollmentException invalidToken() {
+        return new EnrollmentException(Code.INVALID_ENROLLMENT_TOKEN, "The supplied token is not valid");
+    }
+
     public Code code() {
         return code;
     }

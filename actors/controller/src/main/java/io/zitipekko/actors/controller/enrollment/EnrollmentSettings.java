@@ -13,12 +13,4 @@ import java.util.function.Supplier;
  *     each token
  */
 public record EnrollmentSettings(
-        Duration identityTokens, Duration routerTokens, Supplier<List<String>> controlAddresses) {
-    public static final Duration DEFAULT_TOKEN_LIFETIME = Duration.ofHours(3);
-
-    /** Uses the default lifetimes and addresses that never change. */
-    public static EnrollmentSettings of(List<String> controlAddresses) {
-        List<String> addresses = List.copyOf(controlAddresses);
-        return new EnrollmentSettings(DEFAULT_TOKEN_LIFETIME, DEFAULT_TOKEN_LIFETIME, () -> addresses);
-    }
-}
+        Duration identityTokens, Duration routerTokens, Supplier<List<String>> controlAddresses) {}

@@ -8,6 +8,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -30,12 +31,8 @@ public final class EnrollmentTokens {
      * @param edgeApiAddress {@code host:port}
      * @param controlAddresses supplies the addresses for routers, this controller's first, e.g.
      *     {@code tls:ctrl.example.com:6262}
+     * @param roots supplies the root CAs by which clients verify the other controllers; none for a standalone one
      */
-    public EnrollmentTokens(SignedTokens tokens, String edgeApiAddress, Supplier<List<String>> controlAddresses) {
-        this(tokens, edgeApiAddress, controlAddresses, () -> RootPins.of(List.of()));
-    }
-
-    /** @param roots supplies the root CAs by which clients verify the other controllers; none for a standalone one */
     public EnrollmentTokens(
             SignedTokens tokens,
             String edgeApiAddress,
@@ -91,10 +88,11 @@ public final class EnrollmentTokens {
 
     /** Signs the token of an existing enrollment again, with the same secret and the same end. */
     String issueAgain(Enrollment enrollment) {
-        String subject = enrollment.identityId() != null
-                ? enrollment.identityId().value()
-                : enrollment.routerId() == null ? "" : enrollment.routerId().value();
-        return issue(enrollment.method(), subject, enrollment.token(), enrollment.expiresAt());
+        return issue(enrollment.method(), subject(enrollment), enrollment.token(), enrollment.expiresAt());
+    }
+
+    static String subject(Enrollment enrollment) {
+        return Objects.toString(enrollment.identityId() != null ? enrollment.identityId() : enrollment.routerId(), "");
     }
 
     /**

@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.EdgeRouter;
@@ -38,32 +39,16 @@ import java.util.concurrent.CompletionStage;
  * Enrolls routers with the token of their fleet. The id of a router follows from its key, so a router that missed the
  * answer and asks again stays the same router. Thread-safe.
  */
-final class FleetEnrollments {
+record FleetEnrollments(
+        Model model,
+        NetworkCa authority,
+        EnrollmentTokens tokens,
+        BoundedWork signing,
+        ControllerNames controllers,
+        InstantSource clock) {
     private static final int LONGEST_NAME = 200;
     private static final int MARK = 6;
     private static final int TRIES = 5;
-
-    private final Model model;
-    private final NetworkCa authority;
-    private final EnrollmentTokens tokens;
-    private final BoundedWork signing;
-    private final ControllerNames controllers;
-    private final InstantSource clock;
-
-    FleetEnrollments(
-            Model model,
-            NetworkCa authority,
-            EnrollmentTokens tokens,
-            BoundedWork signing,
-            ControllerNames controllers,
-            InstantSource clock) {
-        this.model = model;
-        this.authority = authority;
-        this.tokens = tokens;
-        this.signing = signing;
-        this.controllers = controllers;
-        this.clock = clock;
-    }
 
     /** The fleet with this secret. Its token may have expired. */
     Optional<Fleet> withToken(String secret) {
@@ -115,7 +100,7 @@ final class FleetEnrollments {
                 .filter(now -> Objects.equals(now.token(), secret))
                 .orElse(null);
         if (fleet == null) {
-            return CompletableFuture.failedFuture(invalidToken());
+            return CompletableFuture.failedFuture(EnrollmentException.invalidToken());
         }
         EdgeRouter before = view.get(EdgeRouters.TYPE, candidate.id()).orElse(null);
         EdgeRouter router = (before == null ? created(candidate, view) : before)
@@ -134,10 +119,7 @@ final class FleetEnrollments {
                     if (!(cause instanceof ModelException refusal)) {
                         return CompletableFuture.failedFuture(cause);
                     }
-                    boolean changed = refusal.kind() == ModelException.Kind.CONFLICT
-                            || refusal.kind() == ModelException.Kind.NOT_FOUND
-                            || refusal.kind() == ModelException.Kind.NOT_UNIQUE;
-                    if (changed && tries > 1) {
+                    if (tries > 1 && ModelException.is(refusal, Kind.CONFLICT, Kind.NOT_FOUND, Kind.NOT_UNIQUE)) {
                         return put(candidate, source, tries - 1);
                     }
                     return CompletableFuture.failedFuture(
@@ -146,14 +128,10 @@ final class FleetEnrollments {
     }
 
     private static EnrollmentException refused(ModelException refusal) {
-        if (refusal.kind() == ModelException.Kind.REFERENCE_NOT_FOUND) {
-            return invalidToken();
+        if (refusal.kind() == Kind.REFERENCE_NOT_FOUND) {
+            return EnrollmentException.invalidToken();
         }
         return new EnrollmentException(Code.INVALID_ENROLLMENT_NOT_ALLOWED, String.valueOf(refusal.getMessage()));
-    }
-
-    private static EnrollmentException invalidToken() {
-        return new EnrollmentException(Code.INVALID_ENROLLMENT_TOKEN, "The supplied token is not valid");
     }
 
     private EdgeRouter created(Candidate candidate, ModelView view) {

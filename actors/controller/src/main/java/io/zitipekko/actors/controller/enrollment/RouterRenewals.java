@@ -64,20 +64,19 @@ public final class RouterRenewals {
     public CompletionStage<EnrolledRouter> extend(
             PresentedCertificates presented, String clientCsrPem, String serverCsrPem, Proposal.Source source) {
         return attempt(() -> {
-                    Fingerprint leaf;
-                    try {
-                        leaf = LeafVerifier.verify(presented, authority.rootsAndIntermediates(), clock.instant())
-                                .fingerprint();
-                    } catch (UntrustedPeerException e) {
-                        throw unauthorized("the client certificate is not trusted");
-                    }
-                    EdgeRouter router = model.view()
-                            .find(EdgeRouters.TYPE, EdgeRouters.BY_FINGERPRINT, leaf.hex())
-                            .filter(found -> leaf.equals(found.fingerprint()))
-                            .orElseThrow(() -> unauthorized("no router has the client certificate " + leaf));
-                    return router.id();
-                })
-                .thenCompose(router -> extend(router, clientCsrPem, serverCsrPem, false, source));
+            Fingerprint leaf;
+            try {
+                leaf = LeafVerifier.verify(presented, authority.rootsAndIntermediates(), clock.instant())
+                        .fingerprint();
+            } catch (UntrustedPeerException e) {
+                throw unauthorized("the client certificate is not trusted");
+            }
+            EdgeRouter router = model.view()
+                    .find(EdgeRouters.TYPE, EdgeRouters.BY_FINGERPRINT, leaf.hex())
+                    .filter(found -> leaf.equals(found.fingerprint()))
+                    .orElseThrow(() -> unauthorized("no router has the client certificate " + leaf));
+            return extend(router.id(), clientCsrPem, serverCsrPem, false, source);
+        });
     }
 
     /**
@@ -96,16 +95,13 @@ public final class RouterRenewals {
                     requirePause(router(id));
                     return controllers.checked(RouterCertificates.sign(authority, id, clientCsrPem, serverCsrPem));
                 })
-                .thenCompose(signed -> attempt(() -> router(id))
-                        .thenCompose(before -> propose(
-                                before,
-                                requireVerification
-                                        ? before.withUnverifiedCertificate(
-                                                signed.fingerprint(), signed.leafPem(), clock.instant())
-                                        : before.withCertificate(
-                                                signed.fingerprint(), signed.leafPem(), clock.instant()),
-                                source))
-                        .thenApply(commit -> signed.answer()));
+                .thenCompose(signed -> {
+                    EdgeRouter before = router(id);
+                    EdgeRouter after = requireVerification
+                            ? before.withUnverifiedCertificate(signed.fingerprint(), signed.leafPem(), clock.instant())
+                            : before.withCertificate(signed.fingerprint(), signed.leafPem(), clock.instant());
+                    return propose(before, after, source).thenApply(commit -> signed.answer());
+                });
     }
 
     private void requirePause(EdgeRouter router) {
@@ -127,22 +123,21 @@ public final class RouterRenewals {
     /** Replaces the old certificate by the new one. The router calls this to show that it has the new certificate. */
     public CompletionStage<Void> verify(RouterId id, String clientCertPem, Proposal.Source source) {
         return attempt(() -> {
-                    EdgeRouter router = router(id);
-                    Fingerprint unverified = router.unverifiedFingerprint();
-                    String pem = router.unverifiedCertPem();
-                    if (unverified == null || pem == null) {
-                        throw new EnrollmentException(
-                                Code.COULD_NOT_VALIDATE, "router '" + id + "' has no certificate pending verification");
-                    }
-                    if (!unverified.equals(firstLeaf(clientCertPem))) {
-                        throw new EnrollmentException(
-                                Code.INVALID_CLIENT_CERT,
-                                "the certificate is not the one that was issued to router '" + id + "'");
-                    }
-                    return new Promotion(router, router.withCertificate(unverified, pem, clock.instant()));
-                })
-                .thenCompose(promotion -> propose(promotion.before(), promotion.after(), source))
-                .thenApply(commit -> null);
+            EdgeRouter router = router(id);
+            Fingerprint unverified = router.unverifiedFingerprint();
+            String pem = router.unverifiedCertPem();
+            if (unverified == null || pem == null) {
+                throw new EnrollmentException(
+                        Code.COULD_NOT_VALIDATE, "router '" + id + "' has no certificate pending verification");
+            }
+            if (!unverified.equals(firstLeaf(clientCertPem))) {
+                throw new EnrollmentException(
+                        Code.INVALID_CLIENT_CERT,
+                        "the certificate is not the one that was issued to router '" + id + "'");
+            }
+            return propose(router, router.withCertificate(unverified, pem, clock.instant()), source)
+                    .thenAccept(commit -> {});
+        });
     }
 
     private EdgeRouter router(RouterId id) {
@@ -171,13 +166,11 @@ public final class RouterRenewals {
         return new EnrollmentException(Code.UNAUTHORIZED, why);
     }
 
-    private static <T> CompletionStage<T> attempt(Supplier<T> work) {
+    private static <T> CompletionStage<T> attempt(Supplier<CompletionStage<T>> work) {
         try {
-            return CompletableFuture.completedFuture(work.get());
+            return work.get();
         } catch (EnrollmentException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
-
-    private record Promotion(EdgeRouter before, EdgeRouter after) {}
 }

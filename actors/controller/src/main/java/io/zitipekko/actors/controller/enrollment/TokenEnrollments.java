@@ -1,10 +1,10 @@
 package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
-import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.external.ClaimSelector;
+import io.zitipekko.actors.controller.login.external.ExternalTokens;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -92,7 +92,7 @@ public final class TokenEnrollments {
 
     private CompletionStage<ExternalTokens.Verified> verified(List<String> bearers, Optional<String> signer, int at) {
         if (at == bearers.size()) {
-            return CompletableFuture.failedFuture(invalidToken());
+            return CompletableFuture.failedFuture(EnrollmentException.invalidToken());
         }
         return tokens.verify(bearers.get(at))
                 .handle((token, failure) -> {
@@ -129,7 +129,7 @@ public final class TokenEnrollments {
                             : name.isEmpty()
                                     ? signer.enrollNameClaimsSelector()
                                     : "strings at " + signer.enrollAttributeClaimsSelector());
-            throw invalidToken();
+            throw EnrollmentException.invalidToken();
         }
         return new Claims(signer, externalId.get(), name.get(), attributes.get());
     }
@@ -190,19 +190,10 @@ public final class TokenEnrollments {
             if (failure == null) {
                 return made.answer();
             }
-            Throwable cause = Cause.of(failure);
             // If two requests with the same claims come at the same time, the later one finds that the identity exists.
-            boolean taken = cause instanceof ModelException refusal
-                    && refusal.kind() == ModelException.Kind.NOT_UNIQUE
-                    && refusal.field()
-                            .filter(Identities.BY_EXTERNAL_ID.name()::equals)
-                            .isPresent();
-            throw new CompletionException(taken ? alreadyEnrolled() : cause);
+            boolean taken = ModelException.isTaken(failure, Identities.BY_EXTERNAL_ID.name());
+            throw new CompletionException(taken ? alreadyEnrolled() : Cause.of(failure));
         });
-    }
-
-    private static EnrollmentException invalidToken() {
-        return new EnrollmentException(Code.INVALID_ENROLLMENT_TOKEN, "The supplied token is not valid");
     }
 
     private static EnrollmentException alreadyEnrolled() {

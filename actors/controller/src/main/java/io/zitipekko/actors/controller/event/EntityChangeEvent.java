@@ -42,19 +42,6 @@ public record EntityChangeEvent(
         kinds = Set.copyOf(kinds);
     }
 
-    /** A change of one entity. */
-    public EntityChangeEvent(
-            Instant at,
-            String eventType,
-            String entityType,
-            String entityId,
-            long modelIndex,
-            Proposal.Author author,
-            @Nullable Entity before,
-            @Nullable Entity after) {
-        this(at, eventType, entityType, entityId, modelIndex, author, before, after, Set.of(entityType), Origin.LEADER);
-    }
-
     /**
      * The controller that reports a change. Each member of a cluster sees all changes.
      *
@@ -62,10 +49,7 @@ public record EntityChangeEvent(
      * @param leads whether it leads, or knows no leader. Most subscriptions want only these reports, so that the files of
      *     all controllers together have each change once
      */
-    public record Origin(String version, boolean leads) {
-        /** A lone controller of unknown version. */
-        public static final Origin LEADER = new Origin("", true);
-    }
+    public record Origin(String version, boolean leads) {}
 
     /** Counts both states, because the model soon forgets them when the entity changes again. */
     @Override

@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.controller.fabric.circuit.dial.DialCounts;
 import io.zitipekko.actors.controller.fabric.control.ControlAcceptor;
 import io.zitipekko.actors.controller.fabric.control.ControllerList;
+import io.zitipekko.actors.controller.fabric.control.FabricActors;
 import io.zitipekko.actors.controller.fabric.control.RouterRelay;
 import io.zitipekko.actors.controller.fabric.control.Routers;
 import io.zitipekko.actors.controller.fabric.control.request.CircuitReports;
@@ -38,6 +39,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
@@ -70,8 +72,8 @@ public record Fabric(
             EventBus events,
             InstantSource clock,
             LongSupplier nanos) {
-        FabricState state =
-                new FabricState(settings, model, cluster, events, clock, Tracer.ofNode(context.getSystem()));
+        ActorSystem<?> system = context.getSystem();
+        FabricState state = new FabricState(settings, model, cluster, events, clock, Tracer.ofNode(system));
         CircuitRelay relay = new CircuitRelay(state);
         RouterRelay routerRelay = new RouterRelay(state);
         Invitation invitation = new Invitation();
@@ -87,6 +89,7 @@ public record Fabric(
                 context.spawn(ApiSessionPublisher.create(model, sessions.serviceSessionTokens()), "api-sessions");
         ActorRef<DevicePosturePublisher.Command> postures = context.spawn(
                 DevicePosturePublisher.create(state, sessions.identities().snapshots()), "device-postures");
+        FabricActors parts = new FabricActors(links, circuits, apiSessions, postures, dataModel, connections);
         ActorRef<Routers.Command> routers = context.spawn(
                 Routers.create(
                         state,
@@ -96,33 +99,26 @@ public record Fabric(
                                 new CircuitReports(state.others(), relay, circuits, links),
                                 new FabricTerminators(state, self),
                                 new HostedTerminators(state, sessions.dialAuthorizer(), self),
-                                new EdgeReports(
-                                        state, sessions.apiSessions(), connections, apiSessions, postures, dataModel),
+                                new EdgeReports(state, sessions.apiSessions(), parts),
                                 new RenewalRequests(state, sessions.routerRenewals()),
                                 new FleetRequests(invitation)),
-                        links,
-                        circuits,
-                        apiSessions,
-                        dataModel,
-                        connections),
+                        parts),
                 "routers");
-        context.spawn(FabricSharing.create(state, routers, links, circuits, apiSessions), "sharing");
+        context.spawn(FabricSharing.create(state, routers, parts), "sharing");
         DialCounts dials = new DialCounts(events, clock.instant());
-        context.getSystem()
-                .scheduler()
+        system.scheduler()
                 .scheduleAtFixedRate(
                         DialCounts.INTERVAL,
                         DialCounts.INTERVAL,
                         () -> dials.publish(clock.instant()),
-                        context.getExecutionContext());
+                        system.executionContext());
         ClusterEventPublisher controllers = new ClusterEventPublisher(cluster, model, events);
-        context.getSystem()
-                .scheduler()
+        system.scheduler()
                 .scheduleWithFixedDelay(
                         ClusterEventPublisher.INTERVAL,
                         ClusterEventPublisher.INTERVAL,
                         () -> controllers.look(clock.instant()),
-                        context.getExecutionContext());
+                        system.executionContext());
         // Routers learn of lost rights before anything else happens.
         model.subscribe(commit -> {
             dataModel.tell(new DataModelPublisher.Committed(commit));
@@ -134,7 +130,7 @@ public record Fabric(
         return new Fabric(
                 new ControlAcceptor(state, routers),
                 new LiveFabricDirectory(
-                        context.getSystem(),
+                        system,
                         state,
                         relay,
                         routerRelay,

@@ -22,7 +22,6 @@ import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
 import io.zitipekko.actors.controller.fabric.terminator.TerminatorDirectory;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Model;
-import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.trace.Tracer;
 import java.time.InstantSource;
@@ -39,15 +38,16 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
     private final ControllerCluster cluster;
     private final EventBus events;
     private final InstantSource clock;
+    private final PresentTopology topology =
+            new PresentTopology(this::buildTopology, () -> links().links().size(), System::nanoTime);
     private final ConnectedRouters routers = new ConnectedRouters(this::topologyChanged);
-    private final LinkTable links = new LinkTable(this::topologyChanged, this::latencyChanged);
+    private final LinkTable links = new LinkTable(this::topologyChanged, topology::latencyChanged);
     private final LinkSettings linkSettings;
     private final CircuitTable circuits = new CircuitTable();
     private final TerminatorDirectory terminators;
     private final OtherControllers others;
     private final Unroutes unroutes;
-    private final PresentTopology topology =
-            new PresentTopology(this::buildTopology, () -> links().links().size(), System::nanoTime);
+
     private final Tracer tracer;
 
     FabricState(
@@ -151,10 +151,6 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
         topology.changed();
     }
 
-    private void latencyChanged() {
-        topology.latencyChanged();
-    }
-
     @Override
     public Topology topology() {
         return topology.get();
@@ -166,12 +162,8 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
             model.view()
                     .get(EdgeRouters.TYPE, router.id())
                     .filter(r -> !r.disabled())
-                    .ifPresent(r -> nodes.add(node(r)));
+                    .ifPresent(r -> nodes.add(new Topology.Node(r.id(), r.cost(), r.noTraversal())));
         }
         return Topology.of(nodes, links.links().values(), settings.network().minRouterCost());
-    }
-
-    private static Topology.Node node(EdgeRouter router) {
-        return new Topology.Node(router.id(), router.cost(), router.noTraversal());
     }
 }

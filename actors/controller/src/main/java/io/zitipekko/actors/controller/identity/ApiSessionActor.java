@@ -185,11 +185,11 @@ final class ApiSessionActor extends AbstractBehavior<ApiSessionActor.Command> {
             InstantSource clock = shared.clock();
             BiPredicate<ModelView, Session> lost =
                     (newest, service) -> !clock.instant().isBefore(SessionDeadlines.ofPermission(newest, service));
-            view.findAll(Sessions.TYPE, Sessions.BY_API_SESSION, id.value()).stream()
+            view.findAll(Sessions.TYPE, Sessions.BY_API_SESSION, id).stream()
                     .filter(service -> lost.test(view, service))
                     .forEach(service -> term.close(Sessions.TYPE, service.id(), lost));
             // A use may have moved its expiry.
-            term.sweeper().tell(new SessionSweeper.Check(id));
+            term.reschedule().accept(id);
         }
     }
 

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -110,7 +111,7 @@ final class IdentityActor extends AbstractBehavior<IdentityProtocol.Command> imp
                 .onMessage(CheckTotp.class, this::onTotp)
                 .onMessage(TotpChecked.class, checked -> handle(this::onTotpChecked))
                 .onMessage(CloseSessions.class, close -> handle(() -> closeSessions(close.term())))
-                .onMessage(EndLockout.class, end -> handle(() -> endLockout(end.until())))
+                .onMessage(EndLockout.class, end -> handle(() -> endLockout(end.until(), end.permits())))
                 .onMessage(ReportPosture.class, report -> answer(report.reply(), () -> onPosture(report)))
                 .onMessage(TokensRenewed.class, renewed -> handle(() -> onTokensRenewed(renewed.session())))
                 .onMessage(
@@ -298,24 +299,23 @@ final class IdentityActor extends AbstractBehavior<IdentityProtocol.Command> imp
                         || known.disabledAt() != null
                                 && !session.meta().createdAt().isAfter(known.disabledAt()))
                 .isPresent();
-        view().findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, id.value())
+        view().findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, id)
                 .forEach(session -> term.close(ApiSessions.TYPE, session.id(), lost));
     }
 
     /** Controllers compare the time with their clocks, but routers know only whether an identity is disabled. */
-    private void endLockout(Instant until) {
+    private void endLockout(Instant until, Semaphore permits) {
         Identity identity = view().get(Identities.TYPE, id).orElse(null);
-        if (identity == null || !until.equals(identity.disabledUntil())) {
+        if (identity == null || !until.equals(identity.disabledUntil()) || !permits.tryAcquire()) {
             return;
         }
         Change enabled = new Change.Put<>(Identities.TYPE, identity.withDisabled(null, null), identity);
         shared.model()
                 .propose(new Proposal(List.of(enabled), Proposal.Author.CONTROLLER))
                 .whenComplete((commit, failure) -> {
+                    permits.release();
                     // A conflict means that it was changed meanwhile, or that its old sessions are still being closed.
-                    if (failure != null
-                            && !(Cause.of(failure) instanceof ModelException refusal
-                                    && refusal.kind() == ModelException.Kind.CONFLICT)) {
+                    if (failure != null && !ModelException.is(failure, ModelException.Kind.CONFLICT)) {
                         shared.warnings().tell(id, "lockout", more -> LogLine.warn(LOG)
                                 .identity(id)
                                 .log(

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.DeadLetterSuppression;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +47,8 @@ interface IdentityProtocol {
     /** The identity is disabled, so its legacy API sessions must go. */
     record CloseSessions(LeaderTerm term) implements Command {}
 
-    /** The lockout that lasts until this time is over. */
-    record EndLockout(Instant until) implements Command {}
+    /** The lockout that lasts until this time is over. Without a permit for its proposal, nothing happens. */
+    record EndLockout(Instant until, Semaphore permits) implements Command {}
 
     record Presence(RouterId router, boolean connected) implements Command {}
 

@@ -39,14 +39,14 @@ public record IdentityStatus(
         List<FailedServiceRequest> refusals) {
     static IdentityStatus of(IdentityId id, IdentityState live, IdentityContext shared) {
         ModelView view = shared.model().view();
-        int wrongPasswords = view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, id.value()).stream()
+        int wrongPasswords = view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, id).stream()
                 .mapToInt(known -> known.credential() instanceof Authenticator.Password password
                         ? password.wrongAttempts()
                                 + live.wrongPasswords(known.id()).unwritten()
                         : 0)
                 .sum();
         Map<ApiSessionId, Instant> lastUsed = new LinkedHashMap<>();
-        view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, id.value())
+        view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, id)
                 .forEach(
                         session -> lastUsed.put(session.id(), shared.snapshots().lastUsed(session)));
         return new IdentityStatus(

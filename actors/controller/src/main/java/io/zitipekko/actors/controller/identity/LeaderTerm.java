@@ -4,14 +4,20 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.type.Orphans;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** One period in which this controller leads. The deletions that it has not written yet are dropped when it is over. */
-record LeaderTerm(ActorRef<SessionSweeper.Command> sweeper, ActorRef<BatchWriter.Command> deletions) {
+/**
+ * One period in which this controller leads. The deletions that it has not written yet are dropped when it is over.
+ *
+ * @param reschedule makes the sweeper compute the deadline of a session again
+ */
+record LeaderTerm(Consumer<ApiSessionId> reschedule, ActorRef<BatchWriter.Command> deletions) {
     /**
      * Deletes an entity in one of the next batches, unless its access has been restored by then. Leaves the dependants
      * of deleted entities to the {@code OrphanReaper}.

@@ -108,7 +108,7 @@ public final class LiveIdentities implements LoginAttempts {
 
     /** The actor that must run at the leader, so that sessions expire and lockouts end. */
     public Behavior<?> sweeper() {
-        return SessionSweeper.create(shared, this);
+        return SessionSweeper.create(shared, this::tell);
     }
 
     /** The root of the actors, for a watchdog. */

@@ -73,17 +73,11 @@ record ReplacedToken(RevocationId chain, Instant issuedAt, Instant expiresAt, In
      * an identity cannot fill the model with logins.
      */
     private List<Change> compaction(ModelView view, Identity identity) {
-        List<Revocation> chains =
-                view
-                        .findAll(
-                                Revocations.TYPE,
-                                Revocations.BY_IDENTITY,
-                                identity.id().value())
-                        .stream()
-                        .filter(revocation -> revocation.issuedBefore() != null
-                                && !revocation.id().equals(chain))
-                        .sorted(Comparator.comparing(Revocation::issuedBefore))
-                        .toList();
+        List<Revocation> chains = view.findAll(Revocations.TYPE, Revocations.BY_IDENTITY, identity.id()).stream()
+                .filter(revocation ->
+                        revocation.issuedBefore() != null && !revocation.id().equals(chain))
+                .sorted(Comparator.comparing(Revocation::issuedBefore))
+                .toList();
         if (chains.size() < MAX_CHAINS / 2) {
             return List.of();
         }

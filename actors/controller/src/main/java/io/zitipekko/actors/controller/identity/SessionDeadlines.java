@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.entity.ApiSessionCertificate;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Session;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.PostureAccess;
 import io.zitipekko.actors.model.posture.PostureRule;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
@@ -33,22 +34,18 @@ public final class SessionDeadlines {
     /** The expiry of the login certificate. Empty for other logins, and if the policy accepts expired certificates. */
     public static Optional<Instant> ofCertificate(ModelView view, ApiSession session) {
         Optional<Fingerprint> proved = loginCertificate(view, session);
-        if (proved.isEmpty() || expiredAdmitted(view, session)) {
+        if (proved.isEmpty() || expiredAdmitted(view, session.identityId())) {
             return Optional.empty();
         }
-        return view
-                .findAll(
-                        ApiSessionCertificates.TYPE,
-                        ApiSessionCertificates.BY_API_SESSION,
-                        session.id().value())
-                .stream()
+        return view.findAll(ApiSessionCertificates.TYPE, ApiSessionCertificates.BY_API_SESSION, session.id()).stream()
                 .filter(certificate -> certificate.fingerprint().equals(proved.get()))
                 .map(ApiSessionCertificate::validTo)
                 .findFirst();
     }
 
-    private static boolean expiredAdmitted(ModelView view, ApiSession session) {
-        return view.get(Identities.TYPE, session.identityId())
+    /** Whether the identity's policy accepts expired certificates. */
+    public static boolean expiredAdmitted(ModelView view, IdentityId id) {
+        return view.get(Identities.TYPE, id)
                 .flatMap(identity -> view.get(AuthPolicies.TYPE, identity.authPolicyId()))
                 .map(AuthPolicy::certAllowExpired)
                 .orElse(false);

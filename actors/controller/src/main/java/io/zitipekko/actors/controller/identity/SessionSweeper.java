@@ -26,6 +26,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
@@ -64,10 +66,13 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
 
     private static final Duration BETWEEN_SWEPT = Duration.ofMillis(25);
 
+    /** Proposals for the ends of lockouts that may be under way, so that their retries cannot fill the queue of the model. */
+    static final int MAX_ENABLINGS = 1000;
+
     sealed interface Command {}
 
     /** Checks an identity, an API session or a service session. Also the key of its timer. */
-    record Check(EntityId id) implements Command {}
+    private record Check(EntityId id) implements Command {}
 
     /** A lockout that began while the clock was ahead has lasted for its whole duration. Also the key of its timer. */
     private record Served(IdentityId identity, Instant until) implements Command {}
@@ -82,10 +87,11 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
 
     private final TimerScheduler<Command> timers;
     private final IdentityContext shared;
-    private final LiveIdentities identities;
+    private final BiConsumer<IdentityId, IdentityProtocol.Command> identities;
     private final LeaderTerm term;
     private final Model.Subscription subscription;
     private final Set<EntityId> unchecked = new LinkedHashSet<>();
+    private final Semaphore enablings = new Semaphore(MAX_ENABLINGS);
     private Iterator<ApiSession> unswept = Collections.emptyIterator();
 
     /** No API session counts as unused for longer than since this time. */
@@ -98,7 +104,7 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             IdentityContext shared,
-            LiveIdentities identities) {
+            BiConsumer<IdentityId, IdentityProtocol.Command> identities) {
         super(context);
         this.timers = timers;
         this.shared = shared;
@@ -106,14 +112,15 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
         this.now = shared.clock().instant();
         this.countedFrom = now;
         this.term = new LeaderTerm(
-                context.getSelf(),
+                session -> context.getSelf().tell(new Check(session)),
                 context.spawn(BatchWriter.create(shared.model(), "the deletion of sessions"), "deletions"));
         shared.snapshots().term().set(term);
         this.subscription = shared.model().subscribe(commit -> context.getSelf().tell(new Committed(commit)));
         timers.startTimerWithFixedDelay(Step.SWEEP, Duration.ZERO, SWEEP_EVERY);
     }
 
-    static Behavior<Command> create(IdentityContext shared, LiveIdentities identities) {
+    static Behavior<Command> create(
+            IdentityContext shared, BiConsumer<IdentityId, IdentityProtocol.Command> identities) {
         return Behaviors.supervise(Behaviors.<Command>setup(context ->
                         Behaviors.withTimers(timers -> new SessionSweeper(context, timers, shared, identities))))
                 .onFailure(SupervisorStrategy.restartWithBackoff(RETRY, Duration.ofSeconds(10), 0.1));
@@ -156,11 +163,11 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
         for (EntityId id : lost.concerned()) {
             if (id instanceof ApiSessionId) {
                 unchecked.add(id);
-                add(after.findAll(Sessions.TYPE, Sessions.BY_API_SESSION, id.value()));
+                add(after.findAll(Sessions.TYPE, Sessions.BY_API_SESSION, id));
             } else if (id instanceof IdentityId) {
-                add(after.findAll(Sessions.TYPE, Sessions.BY_IDENTITY, id.value()));
+                add(after.findAll(Sessions.TYPE, Sessions.BY_IDENTITY, id));
             } else if (id instanceof ServiceId) {
-                add(after.findAll(Sessions.TYPE, Sessions.BY_SERVICE, id.value()));
+                add(after.findAll(Sessions.TYPE, Sessions.BY_SERVICE, id));
             }
         }
         return checkSome();
@@ -219,7 +226,8 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
             }
         }
         ApiSessionActor.Review review = new ApiSessionActor.Review(term, now, countedFrom);
-        due.forEach((session, identity) -> identities.tell(identity, new IdentityProtocol.ToSession(session, review)));
+        due.forEach(
+                (session, identity) -> identities.accept(identity, new IdentityProtocol.ToSession(session, review)));
         if (next.hasNext()) {
             getContext().getSelf().tell(Step.CHECK_MORE);
         }
@@ -248,7 +256,7 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
         Instant since = identity.disabledAt();
         Instant until = identity.disabledUntil();
         if (since != null && view.count(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, id.value()) > 0) {
-            identities.tell(id, new IdentityProtocol.CloseSessions(term));
+            identities.accept(id, new IdentityProtocol.CloseSessions(term));
         }
         if (since == null || until == null) {
             return;
@@ -256,7 +264,7 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
         Served served = new Served(id, until);
         Duration duration = Duration.between(since, until);
         if (isDue(id, until)) {
-            onServed(served);
+            identities.accept(id, new IdentityProtocol.EndLockout(until, enablings));
             timers.startSingleTimer(new Check(id), RETRY);
         } else if (since.isAfter(now) && duration.compareTo(LONGEST_TIMER) < 0 && !timers.isTimerActive(served)) {
             // The stored end is as wrong as the stored beginning. A timer measures the duration, whatever the clock
@@ -266,7 +274,8 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
     }
 
     private Behavior<Command> onServed(Served served) {
-        identities.tell(served.identity(), new IdentityProtocol.EndLockout(served.until()));
+        // Nothing repeats this message, so it must not depend on a free permit.
+        identities.accept(served.identity(), new IdentityProtocol.EndLockout(served.until(), new Semaphore(1)));
         return this;
     }
 

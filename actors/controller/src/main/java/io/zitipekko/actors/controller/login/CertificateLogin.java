@@ -89,6 +89,7 @@ public final class CertificateLogin {
                         Optional.of(peer.leaf()),
                         improperChain,
                         thirdParty,
+                        Optional.empty(),
                         Optional.empty()),
                 peer.leaf(),
                 view,
@@ -117,7 +118,8 @@ public final class CertificateLogin {
                         Optional.of(leaf),
                         false,
                         Optional.of(thirdParty),
-                        Optional.of(new ClaimedId(claim, externalId.get()))),
+                        Optional.of(new ClaimedId(claim, externalId.get())),
+                        Optional.empty()),
                 leaf,
                 view,
                 now);

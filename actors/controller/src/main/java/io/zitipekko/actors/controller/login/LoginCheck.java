@@ -33,16 +33,6 @@ public sealed interface LoginCheck {
             Optional<ClaimedId> claimed,
             Optional<SignerLogin> signerLogin)
             implements LoginCheck {
-        /** A log-in without a token of an external signer. */
-        public Passed(
-                Identity identity,
-                AuthenticatorId authenticatorId,
-                Optional<X509Certificate> leaf,
-                boolean improperChain,
-                Optional<CaId> thirdParty,
-                Optional<ClaimedId> claimed) {
-            this(identity, authenticatorId, leaf, improperChain, thirdParty, claimed, Optional.empty());
-        }
 
         /** A log-in with only a token of an external signer. */
         public static Passed byToken(Identity identity, AuthenticatorId authenticatorId, SignerLogin login) {

@@ -28,11 +28,6 @@ public record NetworkCa(
         servers = List.copyOf(servers);
     }
 
-    /** Without further authorities. */
-    public NetworkCa(String trustDomain, List<X509Certificate> bundle, CertificateAuthority signing) {
-        this(trustDomain, bundle, signing, List.of());
-    }
-
     public static NetworkCa of(ControllerSettings settings) {
         ControllerSettings.Trust trust = settings.trust();
         return new NetworkCa(settings.trustDomain(), trust.caBundle(), trust.signer(), trust.serverAuthorities());

@@ -15,9 +15,7 @@ final class ModelGuard {
     private ModelGuard() {}
 
     /** Stops the guard. The watched actors may then end. */
-    enum Stop {
-        INSTANCE
-    }
+    record Stop() {}
 
     static Behavior<Stop> create(List<ActorRef<?>> watched, Consumer<RaftLogException> failed) {
         return Behaviors.setup(context -> {

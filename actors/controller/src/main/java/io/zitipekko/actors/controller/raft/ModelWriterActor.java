@@ -124,9 +124,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
     record Broken(RaftLogException reason) implements Command {}
 
     /** Ends this actor. */
-    enum Stop implements Command {
-        INSTANCE
-    }
+    record Stop() implements Command {}
 
     /** A checked proposal, ready for its decision. */
     private record Examined(Submit submit, ExaminedProposal proposal) implements Command {}

@@ -101,18 +101,12 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
     public record NotLeading(CallId call) implements Command, PeerMessage {}
 
     /** Another member leads now, which may be this one. */
-    enum LeaderChanged implements Command {
-        INSTANCE
-    }
+    record LeaderChanged() implements Command {}
 
     /** Ends this actor. */
-    enum Stop implements Command {
-        INSTANCE
-    }
+    record Stop() implements Command {}
 
-    private enum Tick implements Command {
-        INSTANCE
-    }
+    private record Tick() implements Command {}
 
     /** Times for one proposal, as values of {@link System#nanoTime}. */
     private record Route(long nextSend, long giveUp) {}
@@ -131,7 +125,7 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
 
     private Behavior<Command> onPropose(Propose propose) {
         if (routes.isEmpty()) {
-            timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
+            timers.startTimerWithFixedDelay(new Tick(), TICK);
         }
         send(propose.call(), System.nanoTime() + deadline.toNanos());
         return this;
@@ -180,7 +174,7 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
             }
         }
         if (routes.isEmpty()) {
-            timers.cancel(Tick.INSTANCE);
+            timers.cancel(new Tick());
         }
         return this;
     }

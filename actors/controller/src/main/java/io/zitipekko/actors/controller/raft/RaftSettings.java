@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.raft;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.UUID;
  * @param timing time-outs of the log
  * @param snapshots when to write snapshots
  */
+@RecordBuilder
 public record RaftSettings(
         Path dataDir,
         String nodeId,
@@ -29,7 +31,8 @@ public record RaftSettings(
         List<Member> members,
         boolean alone,
         Timing timing,
-        SnapshotPolicy snapshots) {
+        SnapshotPolicy snapshots)
+        implements RaftSettingsBuilder.With {
 
     public RaftSettings {
         Objects.requireNonNull(dataDir, "dataDir");
@@ -77,18 +80,6 @@ public record RaftSettings(
     public static RaftSettings member(Path dataDir, String nodeId, UUID newLog, List<Member> members) {
         return new RaftSettings(
                 dataDir, nodeId, "", Optional.of(newLog), members, false, Timing.DEFAULT, SnapshotPolicy.DEFAULT);
-    }
-
-    public RaftSettings withTrustDomain(String other) {
-        return new RaftSettings(dataDir, nodeId, other, newLog, members, alone, timing, snapshots);
-    }
-
-    public RaftSettings withTiming(Timing other) {
-        return new RaftSettings(dataDir, nodeId, trustDomain, newLog, members, alone, other, snapshots);
-    }
-
-    public RaftSettings withSnapshots(SnapshotPolicy other) {
-        return new RaftSettings(dataDir, nodeId, trustDomain, newLog, members, alone, timing, other);
     }
 
     /**

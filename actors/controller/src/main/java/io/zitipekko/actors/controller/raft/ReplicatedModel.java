@@ -19,7 +19,6 @@ import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.transport.text.ProgramName;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -113,7 +112,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
                         settings.timing().proposal()),
                 MODEL_ACTOR);
         link.onRemoved(() -> executor.execute(ownPart::dismissed));
-        link.onNewLeader(() -> modelActor.tell(ProposalSender.LeaderChanged.INSTANCE));
+        link.onNewLeader(() -> modelActor.tell(new ProposalSender.LeaderChanged()));
         this.members = settings.alone()
                 ? Optional.empty()
                 : Optional.of(new MemberCluster(
@@ -154,21 +153,6 @@ public final class ReplicatedModel implements Model, AutoCloseable {
     private <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
         return system.systemActorOf(
                 Behaviors.supervise(behavior).onFailure(SupervisorStrategy.stop()), name, DISPATCHER);
-    }
-
-    /** Whether {@code dataDir} holds a log. A controller without one begins a log, or waits until it is added. */
-    public static boolean holdsLog(Path dataDir) {
-        return StoreFolder.holdsLog(dataDir);
-    }
-
-    /** Whether the other controllers have removed the one with this data folder. */
-    public static boolean wasRemoved(Path dataDir) {
-        return StoreFolder.wasRemoved(dataDir);
-    }
-
-    /** Whether another controller added the one with this data folder, with a vote. It may not be a member yet. */
-    public static boolean joinedWithVote(Path dataDir) {
-        return StoreFolder.joinedWithVote(dataDir);
     }
 
     /**
@@ -214,7 +198,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
     private void startLog() {
         link.log(RatisLog.start(settings, folder, peers, former, replica, executor, link));
         if (link.members().size() <= 1) {
-            folder.inUse();
+            folder.marker().inUse();
         } else if (settings.alone()) {
             // It would wait for the others forever, without a port to hear them.
             throw new RaftLogException("the Raft log in '" + folder.path()
@@ -232,7 +216,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
             // Controllers that start together ask each other during the start of their logs.
             members.ifPresent(MemberCluster::answer);
             if (folder.logId().isEmpty() && settings.newLog().isPresent()) {
-                folder.begin(settings.newLog().get(), LogOrigin.BEGUN_HERE);
+                folder.marker().begin(settings.newLog().get(), LogOrigin.BEGUN_HERE);
             }
             if (folder.logId().isPresent()) {
                 startLog();
@@ -247,13 +231,14 @@ public final class ReplicatedModel implements Model, AutoCloseable {
             if (own.isPresent()
                     && !(own.get().equals(logId)
                             && continues(timelineId)
-                            && (recovery == null || recovery.equals(folder.recovery())))) {
+                            && (recovery == null
+                                    || recovery.equals(folder.marker().recovery())))) {
                 throw new RaftLogException("it already has a different Raft log: stop it, empty its data folder '"
                         + folder.path() + "', and restart it");
             }
             if (own.isEmpty()) {
-                folder.begin(logId, voter ? LogOrigin.JOINED : LogOrigin.JOINED_WITHOUT_VOTE);
-                folder.recovered(Objects.requireNonNullElse(recovery, ""));
+                folder.marker().begin(logId, voter ? LogOrigin.JOINED : LogOrigin.JOINED_WITHOUT_VOTE);
+                folder.marker().recovered(Objects.requireNonNullElse(recovery, ""));
             }
             if (!link.started()) {
                 startLog();
@@ -263,10 +248,10 @@ public final class ReplicatedModel implements Model, AutoCloseable {
         /** Whether the log in this folder is a part of the leader's. */
         private boolean continues(String timelineId) {
             String applied = replica.state().timelineId();
-            String here = applied.isEmpty() ? folder.timelineId() : applied;
+            String here = applied.isEmpty() ? folder.marker().timelineId() : applied;
             // A log that came from a leader has no history at first, and one that began here gets it soon.
             return here.isEmpty() || timelineId.isEmpty()
-                    ? folder.origin() != LogOrigin.BEGUN_HERE
+                    ? folder.marker().origin() != LogOrigin.BEGUN_HERE
                     : here.equals(timelineId);
         }
 
@@ -277,7 +262,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
                 return;
             }
             try {
-                folder.removed();
+                folder.marker().removed();
             } catch (RaftLogException e) {
                 LOG.warn("{}: this controller will ask the other members again at its next start", e.getMessage());
             }
@@ -301,7 +286,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
 
         @Override
         public String recovery() {
-            return folder.recovery();
+            return folder.marker().recovery();
         }
     }
 
@@ -332,7 +317,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
                                 return;
                             }
                             try {
-                                folder.confirmTimeline(timelineId);
+                                folder.marker().confirmTimeline(timelineId);
                                 former.modelIsReady();
                                 peers.known().modelIsReady();
                                 ready.complete(this);
@@ -436,7 +421,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
         watch.close();
         members.ifPresent(MemberCluster::resign);
         failPending(stopping());
-        guard.tell(ModelGuard.Stop.INSTANCE);
+        guard.tell(new ModelGuard.Stop());
         members.ifPresent(MemberCluster::close);
         // A log that is closing answers requests with errors.
         peers.close();
@@ -444,8 +429,8 @@ public final class ReplicatedModel implements Model, AutoCloseable {
             link.close();
         } finally {
             folder.close();
-            modelActor.tell(ProposalSender.Stop.INSTANCE);
-            writerActor.tell(ModelWriterActor.Stop.INSTANCE);
+            modelActor.tell(new ProposalSender.Stop());
+            writerActor.tell(new ModelWriterActor.Stop());
         }
     }
 

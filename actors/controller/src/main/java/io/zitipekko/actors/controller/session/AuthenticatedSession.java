@@ -34,16 +34,6 @@ public record AuthenticatedSession(
         authQueries = List.copyOf(authQueries);
     }
 
-    /** Creates a session without an access token. */
-    public AuthenticatedSession(
-            ApiSession session,
-            Identity identity,
-            Instant lastActivityAt,
-            Duration timeout,
-            List<AuthQuery> authQueries) {
-        this(session, identity, lastActivityAt, timeout, authQueries, Optional.empty());
-    }
-
     /**
      * The second factors that are still missing if the request has valid tokens of these signers. Until none is
      * missing, the session permits only a few calls.

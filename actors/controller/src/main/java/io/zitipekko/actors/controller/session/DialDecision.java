@@ -5,7 +5,6 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.SessionId;
 import io.zitipekko.actors.model.policy.SessionAccess;
-import io.zitipekko.actors.model.policy.StoredAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +28,6 @@ public sealed interface DialDecision {
             @Nullable SessionId sessionId,
             SessionAccess right)
             implements DialDecision {
-        /** Permits the use by a stored session. */
-        public Allowed(ApiSession apiSession, Identity identity, Service service, SessionId sessionId) {
-            this(apiSession, identity, service, sessionId, new StoredAccess(apiSession.id(), sessionId));
-        }
 
         @Override
         public Parties parties() {
@@ -46,12 +41,7 @@ public sealed interface DialDecision {
      * @param early whether another controller may have made the session a moment ago, so that a later decision can
      *     differ
      */
-    record Denied(Refusal refusal, String text, boolean early, Parties parties) implements DialDecision {
-        /** Refuses the use for good. */
-        public Denied(Refusal refusal, String text) {
-            this(refusal, text, false, Parties.UNKNOWN);
-        }
-    }
+    record Denied(Refusal refusal, String text, boolean early, Parties parties) implements DialDecision {}
 
     /** OpenZiti's error codes (header 1014) and retry hints (header 18). */
     enum Refusal {

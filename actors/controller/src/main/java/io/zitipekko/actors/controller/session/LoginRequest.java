@@ -23,10 +23,4 @@ public record LoginRequest(
         envInfo = Map.copyOf(envInfo);
         sdkInfo = Map.copyOf(sdkInfo);
     }
-
-    /** A log-in of an SDK. */
-    public LoginRequest(
-            List<String> configTypes, Map<String, Object> envInfo, Map<String, Object> sdkInfo, String remoteAddress) {
-        this(configTypes, envInfo, sdkInfo, remoteAddress, false);
-    }
 }

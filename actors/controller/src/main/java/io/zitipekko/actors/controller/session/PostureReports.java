@@ -19,7 +19,6 @@ import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.PostureChecks;
-import io.zitipekko.transport.text.Cause;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -27,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -36,19 +34,9 @@ import java.util.concurrent.CompletionStage;
  * to check service sessions, circuits and terminators. They survive a restart, because SDKs send only changes. Those of
  * sessions with access tokens go to the identity's actor, and from there to the routers. Thread-safe.
  */
-public final class PostureReports {
+public record PostureReports(Model model, LiveIdentities identities, InstantSource clock) {
     /** Attempts to write an answer while other requests change the same data. */
     private static final int TRIES = 20;
-
-    private final Model model;
-    private final LiveIdentities identities;
-    private final InstantSource clock;
-
-    public PostureReports(Model model, LiveIdentities identities, InstantSource clock) {
-        this.model = model;
-        this.identities = identities;
-        this.clock = clock;
-    }
 
     /** Takes answers of the session's device. The stage completes when they take effect, or are on their way to the routers. */
     public CompletionStage<Void> answered(AuthenticatedSession session, Collection<PostureResponse> responses) {
@@ -112,21 +100,14 @@ public final class PostureReports {
                 answers);
         return model.propose(new Proposal(
                         List.of(new Change.Put<>(PostureAnswers.TYPE, after, before)), Proposal.Author.CONTROLLER))
-                .handle((commit, failure) -> {
-                    if (failure == null) {
-                        return CompletableFuture.<Void>completedFuture(null);
-                    }
-                    return triesLeft > 1 && overtaken(failure)
-                            ? answered(id, responses, now, triesLeft - 1).toCompletableFuture()
-                            : CompletableFuture.<Void>failedFuture(Cause.of(failure));
-                })
-                .thenCompose(done -> done);
+                .thenAccept(commit -> {})
+                .exceptionallyCompose(failure -> triesLeft > 1 && overtaken(failure)
+                        ? answered(id, responses, now, triesLeft - 1)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** Whether another answer of the same session, or the end of the session, was written meanwhile. */
     private static boolean overtaken(Throwable failure) {
-        return Cause.of(failure) instanceof ModelException refusal
-                && Set.of(Kind.CONFLICT, Kind.NOT_UNIQUE, Kind.NOT_FOUND, Kind.REFERENCE_NOT_FOUND)
-                        .contains(refusal.kind());
+        return ModelException.is(failure, Kind.CONFLICT, Kind.NOT_UNIQUE, Kind.NOT_FOUND, Kind.REFERENCE_NOT_FOUND);
     }
 }

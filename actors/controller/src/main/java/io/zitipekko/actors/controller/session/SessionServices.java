@@ -8,24 +8,21 @@ import io.zitipekko.actors.controller.enrollment.AuthenticatorRenewals;
 import io.zitipekko.actors.controller.enrollment.EnrollmentTokens;
 import io.zitipekko.actors.controller.enrollment.Enrollments;
 import io.zitipekko.actors.controller.enrollment.RouterRenewals;
-import io.zitipekko.actors.controller.enrollment.StoredEnrollments;
 import io.zitipekko.actors.controller.enrollment.TokenEnrollments;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.login.CertificateLogin;
-import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
-import io.zitipekko.actors.controller.login.external.SignerTokens;
+import io.zitipekko.actors.controller.login.external.ExternalTokens;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
-import io.zitipekko.actors.controller.login.totp.StoredTotpEnrollments;
+import io.zitipekko.actors.controller.login.totp.TotpEnrollments;
 import io.zitipekko.actors.controller.session.store.PolicyDialAuthorizer;
 import io.zitipekko.actors.controller.session.store.ServiceChanges;
+import io.zitipekko.actors.controller.session.store.ServiceSessions;
+import io.zitipekko.actors.controller.session.store.SessionCertificates;
 import io.zitipekko.actors.controller.session.store.StoredApiSessions;
-import io.zitipekko.actors.controller.session.store.StoredServiceSessions;
-import io.zitipekko.actors.controller.session.store.StoredSessionCertificates;
 import io.zitipekko.actors.controller.session.token.RevocationReaper;
 import io.zitipekko.actors.controller.session.token.SessionArrivals;
 import io.zitipekko.actors.controller.session.token.TokenRevocations;
@@ -153,7 +150,7 @@ public record SessionServices(
                         model.view().count(Controllers.TYPE) == 0
                                 ? List.of()
                                 : settings.authority().publishedRoots()));
-        ExternalTokens externalTokens = SignerTokens.fetching(
+        ExternalTokens externalTokens = new ExternalTokens(
                 model,
                 settings.trustedKeys(),
                 settings.keyFetch(),
@@ -182,15 +179,15 @@ public record SessionServices(
                 .arrivals(arrivals)
                 .accessTokens(accessTokens)
                 .revocations(new TokenRevocations(model, settings.longestToken(), clock))
-                .serviceSessions(new StoredServiceSessions(model, serviceTokens, ids, identities, events, clock))
+                .serviceSessions(new ServiceSessions(model, serviceTokens, ids, identities, events, clock))
                 .postures(new PostureReports(model, identities, clock))
-                .certificates(new StoredSessionCertificates(model, settings.authority(), certificateSigner, clock))
+                .certificates(new SessionCertificates(model, settings.authority(), certificateSigner, clock))
                 .certificateSigner(certificateSigner)
                 .serviceSessionTokens(serviceTokens)
                 .dialAuthorizer(
                         new PolicyDialAuthorizer(model, apiSessions, tokenSessions, arrivals, serviceTokens, clock))
                 .serviceChanges(new ServiceChanges(model, identities.snapshots()::devices, clock))
-                .enrollments(new StoredEnrollments(
+                .enrollments(new Enrollments(
                         model,
                         settings.authority(),
                         settings.enrollment(),
@@ -210,7 +207,7 @@ public record SessionServices(
                 .passwords(passwords)
                 .passwordLogin(passwordLogin)
                 .loginReports(loginReports)
-                .oneTimePasswords(new StoredTotpEnrollments(model, identities, settings.totpIssuer(), ids, clock))
+                .oneTimePasswords(new TotpEnrollments(model, identities, settings.totpIssuer(), ids, clock))
                 .totpTokens(new TotpTokens(signed, settings.edgeApiAddress(), clock))
                 .externalTokens(externalTokens)
                 .tokenEnrollments(

@@ -3,8 +3,6 @@ package io.zitipekko.actors.controller.session;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
-import io.zitipekko.actors.controller.settings.ControllerSettings;
-import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.actors.token.SigningKey;
@@ -39,7 +37,6 @@ public record SessionSettings(
         String totpIssuer,
         KeyFetch keyFetch,
         Duration longestToken) {
-    private static final Duration LONGEST_TOKEN = Duration.ofHours(24);
 
     public SessionSettings {
         if (timeout.isNegative() || timeout.isZero()) {
@@ -51,49 +48,5 @@ public record SessionSettings(
     public SignedTokens signedTokens(Model model, Clock clock) {
         return new SignedTokens(signingKey, trustedKeys.withoutReplaced(longestToken, clock), clock, () -> model.view()
                 .index());
-    }
-
-    /** Uses 24 hours for {@code longestToken}. */
-    public SessionSettings(
-            Duration timeout,
-            String edgeApiAddress,
-            Supplier<SigningKey> signingKey,
-            Supplier<SigningKey> servedKey,
-            TrustedKeys trustedKeys,
-            NetworkCa authority,
-            EnrollmentSettings enrollment,
-            String totpIssuer,
-            KeyFetch keyFetch) {
-        this(
-                timeout,
-                edgeApiAddress,
-                signingKey,
-                servedKey,
-                trustedKeys,
-                authority,
-                enrollment,
-                totpIssuer,
-                keyFetch,
-                LONGEST_TOKEN);
-    }
-
-    /** Uses one key for all tokens, and defaults for the other settings. */
-    public SessionSettings(
-            Duration timeout,
-            String edgeApiAddress,
-            Supplier<SigningKey> signingKey,
-            TrustedKeys trustedKeys,
-            NetworkCa authority,
-            EnrollmentSettings enrollment) {
-        this(
-                timeout,
-                edgeApiAddress,
-                signingKey,
-                signingKey,
-                trustedKeys,
-                authority,
-                enrollment,
-                ControllerSettings.DEFAULT_TOTP_ISSUER,
-                KeyFetch.by(KeyFetchSettings.DEFAULT));
     }
 }

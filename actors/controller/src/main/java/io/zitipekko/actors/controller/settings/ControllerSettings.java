@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.settings;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import io.zitipekko.actors.model.entity.Controller.ApiAddress;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import io.zitipekko.transport.identity.Identity;
@@ -91,12 +92,8 @@ public record ControllerSettings(
      * @param advertise address that routers are told to connect to
      * @param moved address that replaces the one at which a router has connected; empty if the controller does not move
      */
-    public record Control(String bindHost, int bindPort, TransportAddress advertise, Optional<TransportAddress> moved) {
-        /** A controller that does not move. */
-        public Control(String bindHost, int bindPort, TransportAddress advertise) {
-            this(bindHost, bindPort, advertise, Optional.empty());
-        }
-    }
+    public record Control(
+            String bindHost, int bindPort, TransportAddress advertise, Optional<TransportAddress> moved) {}
 
     /**
      * @param hostAndPort value of {@code edge.api.address}. Tokens name {@code https://<this>} as their issuer
@@ -114,12 +111,6 @@ public record ControllerSettings(
     }
 
     /**
-     * The address of one binding of the HTTP API, e.g. {@code https://host:1280/edge/client/v1}, and its version, e.g.
-     * {@code v1}.
-     */
-    public record ApiAddress(String url, String version) {}
-
-    /**
      * @param signer issues certificates for identities, routers and API sessions
      * @param caBundle all CA certificates that the controller trusts. The certificates of routers and first-party
      *     identities must have a path to one of them
@@ -131,11 +122,6 @@ public record ControllerSettings(
         public Trust {
             caBundle = List.copyOf(caBundle);
             serverAuthorities = List.copyOf(serverAuthorities);
-        }
-
-        /** Without further authorities. */
-        public Trust(CertificateAuthority signer, List<X509Certificate> caBundle) {
-            this(signer, caBundle, List.of());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.status;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
@@ -17,6 +18,7 @@ import java.util.Map;
  * @param tags tags that the routers received
  * @param sockets unknown for a circuit of another controller
  */
+@RecordBuilder
 public record CircuitStatus(
         CircuitId id,
         String clientId,
@@ -27,24 +29,11 @@ public record CircuitStatus(
         Instant createdAt,
         Instant updatedAt,
         Map<String, String> tags,
-        CircuitSockets sockets) {
+        CircuitSockets sockets)
+        implements CircuitStatusBuilder.With {
     public CircuitStatus {
         nodes = List.copyOf(nodes);
         links = List.copyOf(links);
         tags = Map.copyOf(tags);
-    }
-
-    /** A circuit with unknown sockets. */
-    public CircuitStatus(
-            CircuitId id,
-            String clientId,
-            ServiceId serviceId,
-            TerminatorId terminatorId,
-            List<RouterId> nodes,
-            List<LinkId> links,
-            Instant createdAt,
-            Instant updatedAt,
-            Map<String, String> tags) {
-        this(id, clientId, serviceId, terminatorId, nodes, links, createdAt, updatedAt, tags, CircuitSockets.UNKNOWN);
     }
 }

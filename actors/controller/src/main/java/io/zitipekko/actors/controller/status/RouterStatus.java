@@ -1,11 +1,11 @@
 package io.zitipekko.actors.controller.status;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +24,7 @@ import java.util.Map;
  * @param syncStatus progress of its synchronization
  * @param interfaces its network interfaces, as last reported
  */
+@RecordBuilder
 public record RouterStatus(
         RouterId id,
         Instant connectedAt,
@@ -35,7 +36,8 @@ public record RouterStatus(
         String hostname,
         Map<String, String> supportedProtocols,
         SyncStatus syncStatus,
-        List<NetworkInterface> interfaces) {
+        List<NetworkInterface> interfaces)
+        implements RouterStatusBuilder.With {
     private static final Map<Integer, String> CAPABILITIES = Map.of(
             1, "MULTI_CHANNEL", 2, "CONNECT_V2", 4, "SERVICE_SUBSCRIPTIONS", 5, "POSTURE_CHECKS", 6, "BIND_SUCCESS");
 
@@ -53,61 +55,11 @@ public record RouterStatus(
 
     /** The names of its known capabilities, in the order of their bits. */
     public List<String> capabilities() {
-        List<String> names = new ArrayList<>();
-        CAPABILITIES.entrySet().stream()
+        return CAPABILITIES.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .filter(e -> capabilityMask.testBit(e.getKey()))
-                .forEach(e -> names.add(e.getValue()));
-        return names;
-    }
-
-    public RouterStatus withLinkListeners(List<LinkListener> listeners) {
-        return new RouterStatus(
-                id,
-                connectedAt,
-                remote,
-                version,
-                capabilityMask,
-                listeners,
-                ctrlListeners,
-                hostname,
-                supportedProtocols,
-                syncStatus,
-                interfaces);
-    }
-
-    public RouterStatus withEdge(String newHostname, Map<String, String> protocols, SyncStatus status) {
-        return new RouterStatus(
-                id,
-                connectedAt,
-                remote,
-                version,
-                capabilityMask,
-                linkListeners,
-                ctrlListeners,
-                newHostname,
-                protocols,
-                status,
-                interfaces);
-    }
-
-    public RouterStatus withSyncStatus(SyncStatus status) {
-        return withEdge(hostname, supportedProtocols, status);
-    }
-
-    public RouterStatus withInterfaces(List<NetworkInterface> newInterfaces) {
-        return new RouterStatus(
-                id,
-                connectedAt,
-                remote,
-                version,
-                capabilityMask,
-                linkListeners,
-                ctrlListeners,
-                hostname,
-                supportedProtocols,
-                syncStatus,
-                newInterfaces);
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.zitipekko.actors.controller.work;
 
-import io.zitipekko.transport.text.Cause;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -50,11 +49,6 @@ public final class BoundedWork {
             done.completeExceptionally(e);
         }
         return done;
-    }
-
-    /** The same as {@link Cause#of}. */
-    public static Throwable cause(Throwable failure) {
-        return Cause.of(failure);
     }
 
     /**

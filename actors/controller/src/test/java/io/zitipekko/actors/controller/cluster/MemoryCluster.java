@@ -147,6 +147,7 @@ public final class MemoryCluster implements AutoCloseable {
                             leader.equals(other),
                             other.equals(id) || reaches(id, other),
                             0,
+                            0,
                             behind.getOrDefault(other, Duration.ZERO),
                             false))
                     .toList();

@@ -97,6 +97,7 @@ public final class TestCluster {
                             leader.filter(id::equals).isPresent(),
                             !cutOff.contains(id) && !cutOff.contains(self),
                             -1,
+                            0,
                             Duration.ZERO,
                             false)));
             return all;

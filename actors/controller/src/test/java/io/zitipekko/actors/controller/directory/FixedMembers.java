@@ -26,8 +26,8 @@ public record FixedMembers(String self, String leading, List<String> ids) implem
     @Override
     public List<ClusterMember> members() {
         return ids.stream()
-                .map(id ->
-                        new ClusterMember(id, id + ":1290", true, id.equals(leading), true, -1, Duration.ZERO, false))
+                .map(id -> new ClusterMember(
+                        id, id + ":1290", true, id.equals(leading), true, -1, 0, Duration.ZERO, false))
                 .toList();
     }
 

@@ -70,7 +70,7 @@ class AuthenticatorRenewalsTest {
     private AuthenticatorRenewals by(CertificateAuthority signer) {
         return new AuthenticatorRenewals(
                 world.model,
-                new NetworkCa("test", List.of(world.root.certificate()), signer),
+                new NetworkCa("test", List.of(world.root.certificate()), signer, List.of()),
                 world.sessions.passwords(),
                 world.sessions.identities(),
                 new BoundedWork(Runnable::run, 1, "signing"),

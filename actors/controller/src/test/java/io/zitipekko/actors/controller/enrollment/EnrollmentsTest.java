@@ -207,7 +207,7 @@ class EnrollmentsTest {
         world.put(Samples.put(user));
         String request = csr("router-once");
 
-        assertThat(winners(i -> enrollments.enrollRouter(router, request, request, SOURCE)))
+        assertThat(winners(i -> enrollments.enrollRouter(router, "", request, request, SOURCE)))
                 .isEqualTo(1);
         assertThat(winners(i -> enrollments.enrollUpdb(user.token(), "password " + i, SOURCE)))
                 .isEqualTo(1);
@@ -286,8 +286,8 @@ class EnrollmentsTest {
                 List.of("spiffe://test/controller/ctrl", "urn:x:y"),
                 List.of());
 
-        EnrolledRouter enrolled =
-                get(enrollments.enrollRouter(enrollment.token(), csr("router-a", names), csr("any", names), SOURCE));
+        EnrolledRouter enrolled = get(
+                enrollments.enrollRouter(enrollment.token(), "", csr("router-a", names), csr("any", names), SOURCE));
 
         X509Certificate client = Pem.certificates(enrolled.certPem()).get(0);
         X509Certificate server = Pem.certificates(enrolled.serverCertPem()).get(0);
@@ -316,7 +316,7 @@ class EnrollmentsTest {
         world.put(Samples.put(enrollment));
 
         assertThat(enrollments.methodOf(enrollment.token(), "")).isEqualTo("trott");
-        EnrolledRouter enrolled = get(enrollments.enrollRouter(enrollment.token(), csr("any"), csr("any"), SOURCE));
+        EnrolledRouter enrolled = get(enrollments.enrollRouter(enrollment.token(), "", csr("any"), csr("any"), SOURCE));
 
         EdgeRouter router = world.model
                 .view()
@@ -333,24 +333,24 @@ class EnrollmentsTest {
         Enrollment enrollment = erott("router-b");
 
         assertThatThrownBy(() ->
-                        get(enrollments.enrollRouter(enrollment.token(), csr("router-x"), csr("router-b"), SOURCE)))
+                        get(enrollments.enrollRouter(enrollment.token(), "", csr("router-x"), csr("router-b"), SOURCE)))
                 .cause()
                 .isInstanceOfSatisfying(EnrollmentException.class, e -> {
                     assertThat(e.code()).isEqualTo(Code.COULD_NOT_PROCESS_CSR);
                     assertThat(e.causeMessage()).contains("invalid client CSR");
                 });
         assertRefused(
-                () -> get(enrollments.enrollRouter(enrollment.token(), csr("router-b"), "", SOURCE)),
+                () -> get(enrollments.enrollRouter(enrollment.token(), "", csr("router-b"), "", SOURCE)),
                 Code.MISSING_OR_INVALID_CSR);
 
-        assertThat(get(enrollments.enrollRouter(enrollment.token(), csr("router-b"), csr("router-b"), SOURCE)))
+        assertThat(get(enrollments.enrollRouter(enrollment.token(), "", csr("router-b"), csr("router-b"), SOURCE)))
                 .isNotNull();
     }
 
     @Test
     void aRouterRenewsOverItsChannelInTwoSteps() {
         EnrolledRouter first =
-                get(enrollments.enrollRouter(erott("router-c").token(), csr("router-c"), csr("router-c"), SOURCE));
+                get(enrollments.enrollRouter(erott("router-c").token(), "", csr("router-c"), csr("router-c"), SOURCE));
         RouterId id = new RouterId("router-c");
         RouterRenewals renewals = world.sessions.routerRenewals();
 
@@ -365,7 +365,7 @@ class EnrollmentsTest {
     @Test
     void aRouterRenewsOverHttpWithItsCurrentLeafOnly() {
         EnrolledRouter first =
-                get(enrollments.enrollRouter(erott("router-d").token(), csr("router-d"), csr("router-d"), SOURCE));
+                get(enrollments.enrollRouter(erott("router-d").token(), "", csr("router-d"), csr("router-d"), SOURCE));
         PresentedCertificates presented = new PresentedCertificates(Pem.certificates(first.certPem()));
         RouterRenewals renewals = world.sessions.routerRenewals();
 
@@ -432,9 +432,9 @@ class EnrollmentsTest {
 
         List<String> warnings = warnings(ControllerNames.class, () -> {
             get(enrollments.enrollRouter(
-                    erott("router-e").token(), csr("router-e", shared), csr("router-e", shared), SOURCE));
+                    erott("router-e").token(), "", csr("router-e", shared), csr("router-e", shared), SOURCE));
             get(enrollments.enrollRouter(
-                    erott("router-f").token(), csr("router-f"), csr("router-f", ofController), SOURCE));
+                    erott("router-f").token(), "", csr("router-f"), csr("router-f", ofController), SOURCE));
         });
 
         assertThat(warnings).singleElement().asString().contains("router-f", "ctrl.test");

@@ -14,6 +14,7 @@ import io.zitipekko.actors.token.SignedTokensTest;
 import io.zitipekko.actors.token.SigningKey;
 import io.zitipekko.actors.token.TrustedKeys;
 import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.time.Clock;
@@ -30,7 +31,10 @@ class OpenEnrollmentsTest {
 
     private EnrollmentTokens tokens(SigningKey key) {
         return new EnrollmentTokens(
-                new SignedTokens(() -> key, TrustedKeys.only(() -> key), clock), "ctrl:1280", List::of);
+                new SignedTokens(() -> key, TrustedKeys.only(() -> key), clock),
+                "ctrl:1280",
+                List::of,
+                () -> RootPins.of(List.of()));
     }
 
     private static Controller controller(String id, SigningKey... keys) {

@@ -52,7 +52,7 @@ class RouterRenewalsTest {
                 .pem();
         return new RouterRenewals(
                         model,
-                        new NetworkCa("test", root.chain(), signer),
+                        new NetworkCa("test", root.chain(), signer, List.of()),
                         new BoundedWork(Runnable::run, 1, "signing"),
                         List::of,
                         at(sinceStart))

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +30,17 @@ class WaitingEventsTest {
         Entity policy = Samples.servicePolicy("p1", PolicyType.DIAL, Semantic.ANY_OF, names, List.of("#all"));
         Entity shortPolicy =
                 Samples.servicePolicy("p2", PolicyType.DIAL, Semantic.ANY_OF, List.of("#a"), List.of("#all"));
-        Event change =
-                new EntityChangeEvent(Instant.EPOCH, "updated", "service-policies", "p1", 1, ADMIN, policy, policy);
+        Event change = new EntityChangeEvent(
+                Instant.EPOCH,
+                "updated",
+                "service-policies",
+                "p1",
+                1,
+                ADMIN,
+                policy,
+                policy,
+                Set.of("service-policies"),
+                new EntityChangeEvent.Origin("", true));
         Event usage = new UsageEvent(
                 Instant.EPOCH,
                 "r1",
@@ -49,7 +59,16 @@ class WaitingEventsTest {
                     .as("a short event")
                     .isTrue();
             Event shortChange = new EntityChangeEvent(
-                    Instant.EPOCH, "updated", "service-policies", "p2", 1, ADMIN, shortPolicy, shortPolicy);
+                    Instant.EPOCH,
+                    "updated",
+                    "service-policies",
+                    "p2",
+                    1,
+                    ADMIN,
+                    shortPolicy,
+                    shortPolicy,
+                    Set.of("service-policies"),
+                    new EntityChangeEvent.Origin("", true));
             assertThat(waiting.take(shortChange)).as("a short change").isTrue();
             waiting.give(shortChange);
 

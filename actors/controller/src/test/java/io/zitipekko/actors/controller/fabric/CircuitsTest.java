@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.session.DialDecision;
+import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
@@ -414,7 +415,8 @@ class CircuitsTest {
         ApiSession session = Samples.apiSession("as1", "dialer", "a1");
         network.authorizer = (api, service, type, router) -> api.equals("good")
                 ? TestFabric.allowed(session, dialer, plain, "s1")
-                : new DialDecision.Denied(DialDecision.Refusal.INVALID_SESSION, "no such session");
+                : new DialDecision.Denied(
+                        DialDecision.Refusal.INVALID_SESSION, "no such session", false, Parties.UNKNOWN);
 
         EdgeError refused = EdgeError.from(ingress.ask(sessionDial("bad")));
         assertThat(refused.code()).isEqualTo(EdgeErrorCode.INVALID_SESSION);

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.controller.fabric.control.FabricActors;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.control.request.EdgeReports;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
@@ -212,7 +213,7 @@ class RouterRequestsTest {
         LiveIdentities connections = network.identities;
         left.close("gone");
 
-        ControlRequests.of(new EdgeReports(state, null, connections, null, null, null))
+        ControlRequests.of(new EdgeReports(state, null, new FabricActors(null, null, null, null, null, connections)))
                 .handler(ControlContentType.CONNECT_EVENTS)
                 .orElseThrow()
                 .handle(

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.session.DialDecision;
+import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
@@ -150,7 +151,10 @@ class TerminatorsTest {
     @Test
     void removesATerminatorCreatedDuringTheLossOfTheRight() {
         network.confirmation = allowed -> new DialDecision.Denied(
-                DialDecision.Refusal.INVALID_SESSION, "no policy allows the service session anymore");
+                DialDecision.Refusal.INVALID_SESSION,
+                "no policy allows the service session anymore",
+                false,
+                Parties.UNKNOWN);
         List<AccessRefused> audit = new CopyOnWriteArrayList<>();
         network.events.subscribe(AccessRefused.class, audit::add);
 

@@ -12,6 +12,7 @@ import io.zitipekko.actors.controller.session.AuthenticationResult;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
 import io.zitipekko.actors.controller.session.DialDecision;
 import io.zitipekko.actors.controller.session.LoginRequest;
+import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.session.SessionServicesBuilder;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
@@ -29,6 +30,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.SessionId;
+import io.zitipekko.actors.model.policy.StoredAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.model.writer.MemberModel;
@@ -126,7 +128,7 @@ final class TestFabric implements AutoCloseable {
     }
 
     volatile Decisions authorizer = (api, session, type, router) ->
-            new DialDecision.Denied(DialDecision.Refusal.INVALID_API_SESSION, "no session");
+            new DialDecision.Denied(DialDecision.Refusal.INVALID_API_SESSION, "no session", false, Parties.UNKNOWN);
     /** The answer to a repeated question. */
     volatile Function<DialDecision.Allowed, DialDecision> confirmation = allowed -> allowed;
 
@@ -170,11 +172,11 @@ final class TestFabric implements AutoCloseable {
                                 TransportAddress.tls("127.0.0.1", 6262),
                                 Optional.of(TransportAddress.tls("127.0.0.1", 6263))),
                         new ControllerSettings.EdgeApi("127.0.0.1:1280", Map.of()),
-                        new ControllerSettings.Trust(authority, List.of(authority.certificate())),
+                        new ControllerSettings.Trust(authority, List.of(authority.certificate()), List.of()),
                         new VersionInfo("v2.1.0", "rev", "date", "linux", "amd64"))
                 .withNetwork(tuning);
         SignedTokens signed = new SignedTokens(() -> signing, TrustedKeys.only(() -> signing), clock);
-        NetworkCa network = new NetworkCa("test", List.of(authority.certificate()), authority);
+        NetworkCa network = new NetworkCa("test", List.of(authority.certificate()), authority, List.of());
         identities = LiveIdentities.start(
                 kit.system(),
                 model,
@@ -373,6 +375,11 @@ final class TestFabric implements AutoCloseable {
             io.zitipekko.actors.model.entity.Identity identity,
             Service service,
             String session) {
-        return new DialDecision.Allowed(apiSession, identity, service, new SessionId(session));
+        return new DialDecision.Allowed(
+                apiSession,
+                identity,
+                service,
+                new SessionId(session),
+                new StoredAccess(apiSession.id(), new SessionId(session)));
     }
 }

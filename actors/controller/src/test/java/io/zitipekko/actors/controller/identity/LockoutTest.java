@@ -4,7 +4,11 @@ import static io.zitipekko.actors.controller.identity.TestIdentities.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.Entity;
@@ -17,7 +21,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -100,5 +109,43 @@ class LockoutTest {
 
         assertEnabled("short");
         assertThat(identity("long").disabledAt()).isNotNull();
+    }
+
+    @Test
+    void theEndsOfManyLockoutsDoNotPileUpWhileTheModelIsSlow() {
+        controller.commit(IntStream.rangeClosed(0, SessionSweeper.MAX_ENABLINGS)
+                .mapToObj(n -> Samples.put(Samples.identity("i" + n).withDisabled(START.minusSeconds(60), START)))
+                .toArray(Change[]::new));
+        CompletableFuture<Void> ready = new CompletableFuture<>();
+        AtomicInteger proposals = new AtomicInteger();
+        Model slow = new Model() {
+            @Override
+            public ModelView view() {
+                return model.view();
+            }
+
+            @Override
+            public CompletionStage<Commit> propose(Proposal proposal) {
+                proposals.incrementAndGet();
+                return ready.thenCompose(now -> model.propose(proposal));
+            }
+
+            @Override
+            public Subscription subscribe(Consumer<Commit> listener) {
+                return model.subscribe(listener);
+            }
+        };
+        try (TestIdentities leader = new TestIdentities(slow)) {
+            leader.lead();
+            leader.pass(Duration.ofSeconds(1));
+            leader.pass(Duration.ofSeconds(1));
+            assertThat(proposals).hasValue(SessionSweeper.MAX_ENABLINGS);
+
+            ready.complete(null);
+            await().untilAsserted(() -> {
+                leader.pass(Duration.ofSeconds(1));
+                assertThat(model.view().all(Identities.TYPE)).allMatch(identity -> identity.disabledAt() == null);
+            });
+        }
     }
 }

@@ -19,7 +19,8 @@ class NetworkCaTest {
 
     @Test
     void clientsGetTheRootLast() {
-        NetworkCa network = new NetworkCa("test", List.of(root.certificate(), signing.certificate()), signing);
+        NetworkCa network =
+                new NetworkCa("test", List.of(root.certificate(), signing.certificate()), signing, List.of());
 
         assertThat(network.published()).containsExactly(signing.certificate(), root.certificate());
     }

@@ -39,7 +39,7 @@ class MemberChangesTest {
         RaftSettings settings = RaftSettings.first(data, "n1", TestControllers.GROUP);
         Executor executor = system.executionContext()::execute;
         folder = StoreFolder.open(data, settings.trustDomain(), "n1");
-        folder.begin(TestControllers.GROUP, LogOrigin.BEGUN_HERE);
+        folder.marker().begin(TestControllers.GROUP, LogOrigin.BEGUN_HERE);
         log = RatisLog.start(
                 settings,
                 folder,

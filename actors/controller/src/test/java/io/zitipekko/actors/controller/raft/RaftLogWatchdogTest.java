@@ -126,7 +126,7 @@ class RaftLogWatchdogTest {
         };
         try (StoreFolder store = StoreFolder.open(folder, "", "n1");
                 LogLink link = new LogLink()) {
-            store.begin(TestControllers.GROUP, LogOrigin.BEGUN_HERE);
+            store.marker().begin(TestControllers.GROUP, LogOrigin.BEGUN_HERE);
             ArteryPeers peers = new ArteryPeers(system, settings, new KnownControllers(replica::state), Runnable::run);
             link.log(RatisLog.start(settings, store, peers, new RemovedMembers(), replica, noSnapshots, link));
             RaftLogWatchdog watch = new RaftLogWatchdog(link, settings, () -> {}, OptionalLong::empty, () -> 0);

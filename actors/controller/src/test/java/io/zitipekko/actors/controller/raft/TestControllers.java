@@ -296,7 +296,7 @@ final class TestControllers implements AutoCloseable {
     private static void breakLog(ActorSystem<Void> system) {
         ActorRefResolver.get(system)
                 .<ProposalSender.Command>resolveActorRef("pekko://" + system.name() + "/system/ziti-model")
-                .tell(ProposalSender.Stop.INSTANCE);
+                .tell(new ProposalSender.Stop());
     }
 
     List<String> nodes() {

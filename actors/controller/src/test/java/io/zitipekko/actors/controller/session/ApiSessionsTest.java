@@ -334,7 +334,11 @@ class ApiSessionsTest {
     void configTypesAreKeptAsIdsAndUnknownOnesDropped() {
         PresentedCertificates presented = world.certificateFor(identity());
         LoginRequest request = new LoginRequest(
-                List.of("intercept.v1", "NH5p4FpGR", "no-such-type"), LOGIN.envInfo(), LOGIN.sdkInfo(), "127.0.0.1");
+                List.of("intercept.v1", "NH5p4FpGR", "no-such-type"),
+                LOGIN.envInfo(),
+                LOGIN.sdkInfo(),
+                "127.0.0.1",
+                false);
 
         AuthenticationResult result = get(world.sessions.apiSessions().authenticateByCertificate(presented, request));
 

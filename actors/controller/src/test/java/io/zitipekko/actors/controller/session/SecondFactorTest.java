@@ -5,7 +5,7 @@ import static io.zitipekko.actors.controller.session.SessionWorld.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.controller.login.AuthQuery;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
+import io.zitipekko.actors.controller.login.totp.TotpEnrollments;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.session.DialDecision.Refusal;
+import io.zitipekko.actors.controller.session.store.SessionCertificates;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;

@@ -50,7 +50,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class SessionWorld implements AutoCloseable {
     public static final String EDGE_API = "ctrl.test:1280";
     public static final LoginRequest LOGIN =
-            new LoginRequest(List.of("all"), Map.of("os", "any"), Map.of("type", "test"), "127.0.0.1");
+            new LoginRequest(List.of("all"), Map.of("os", "any"), Map.of("type", "test"), "127.0.0.1", false);
 
     public static final Config CONFIG = ConfigFactory.parseString(
                     """
@@ -117,7 +117,7 @@ public final class SessionWorld implements AutoCloseable {
                         Duration.ofDays(100)),
                 serverKeys.getPrivate());
         keys.add(signingKey);
-        authority = new NetworkCa("test", List.of(root.certificate()), intermediate);
+        authority = new NetworkCa("test", List.of(root.certificate()), intermediate, List.of());
         settings = new SessionSettings(
                 timeout,
                 EDGE_API,
@@ -128,9 +128,10 @@ public final class SessionWorld implements AutoCloseable {
                         .map(SigningKey::publicKey)
                         .findFirst(),
                 authority,
-                EnrollmentSettings.of(List.of("tls:ctrl.test:6262")),
+                new EnrollmentSettings(Duration.ofHours(3), Duration.ofHours(3), () -> List.of("tls:ctrl.test:6262")),
                 ControllerSettings.DEFAULT_TOTP_ISSUER,
-                IdentityProvider.LOOPBACK);
+                IdentityProvider.LOOPBACK,
+                Duration.ofHours(24));
         sessions = SessionServices.start(kit.system(), member, cluster, settings, events, Clock.systemUTC());
     }
 

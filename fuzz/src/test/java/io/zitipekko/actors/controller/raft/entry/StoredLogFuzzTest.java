@@ -38,7 +38,7 @@ class StoredLogFuzzTest {
                 new DecidedChanges(new CallId(1, 2), new Proposal.Author("identity", "admin", "Admin"), FEW).encoded();
         Replica replica = new Replica((call, commit) -> {}, () -> {});
         byte[] entry = LogEntry.encode(0, "line", List.of(set));
-        replica.apply(LogEntry.decode(entry));
+        replica.apply(LogEntry.decode(entry), 0);
         Path file = MEMORY.getPath("/seed");
         SnapshotFile.write(replica.image(), file);
         byte[] snapshot = Files.readAllBytes(file);

@@ -10,9 +10,6 @@ import java.time.Instant;
  * @param stored false for the session of an access token. No controller stores it, so it has no event {@code deleted}
  */
 public record SessionEvent(Instant at, String eventType, Session session, boolean stored) implements Event {
-    public SessionEvent(Instant at, String eventType, Session session) {
-        this(at, eventType, session, true);
-    }
 
     @Override
     public String namespace() {

@@ -36,34 +36,6 @@ public record CircuitEvent(
         @Nullable Route route,
         boolean triedAgain)
         implements Event {
-    public CircuitEvent(
-            Instant at,
-            String eventType,
-            String circuitId,
-            String clientId,
-            String serviceId,
-            @Nullable String terminatorId,
-            List<RouterId> nodes,
-            List<LinkId> links,
-            @Nullable String failureCause,
-            @Nullable Duration creationTime,
-            Map<String, String> tags,
-            @Nullable Route route) {
-        this(
-                at,
-                eventType,
-                circuitId,
-                clientId,
-                serviceId,
-                terminatorId,
-                nodes,
-                links,
-                failureCause,
-                creationTime,
-                tags,
-                route,
-                false);
-    }
 
     /**
      * The ends of the path.

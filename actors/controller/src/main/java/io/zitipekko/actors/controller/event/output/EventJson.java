@@ -29,7 +29,6 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.token.ServiceSessionTokens;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,16 +38,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Converts events to JSON in OpenZiti's format (protocol/06 section 8.2). Our own events follow the same style.
  * Thread-safe.
+ *
+ * @param nodeId id of this controller, the source of the events
  */
-final class EventJson {
+record EventJson(String nodeId) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-
-    private final String nodeId;
-
-    /** @param nodeId id of this controller, the source of the events */
-    EventJson(String nodeId) {
-        this.nodeId = nodeId;
-    }
 
     /** The lines of an event, without line ends. Most events have one line; a router's report has many. */
     List<byte[]> lines(Event event, EventSubscription wanted) {
@@ -304,12 +298,7 @@ final class EventJson {
         Set<String> names = new TreeSet<>();
         before.fieldNames().forEachRemaining(names::add);
         after.fieldNames().forEachRemaining(names::add);
-        for (Iterator<String> it = names.iterator(); it.hasNext(); ) {
-            String name = it.next();
-            if (before.path(name).equals(after.path(name))) {
-                it.remove();
-            }
-        }
+        names.removeIf(name -> before.path(name).equals(after.path(name)));
         return names;
     }
 

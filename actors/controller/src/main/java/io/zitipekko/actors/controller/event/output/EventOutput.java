@@ -109,10 +109,8 @@ public final class EventOutput implements AutoCloseable {
 
     private void write(Event event) {
         for (EventSubscription subscription : settings.subscriptions()) {
-            if (subscription.wants(event)) {
-                if (!line(event, subscription)) {
-                    dropped.incrementAndGet();
-                }
+            if (subscription.wants(event) && !line(event, subscription)) {
+                dropped.incrementAndGet();
             }
         }
     }

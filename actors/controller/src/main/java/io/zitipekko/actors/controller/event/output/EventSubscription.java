@@ -89,21 +89,6 @@ public record EventSubscription(
         include = Set.copyOf(include);
     }
 
-    /** A subscription that takes changes only from the leader of several controllers. */
-    public EventSubscription(
-            String type,
-            Set<String> include,
-            int version,
-            Optional<Pattern> sourceFilter,
-            Optional<Pattern> metricFilter) {
-        this(type, include, version, sourceFilter, metricFilter, false, DEFAULT_INTERVAL);
-    }
-
-    /** A subscription without settings for metrics and usage. */
-    public EventSubscription(String type, Set<String> include) {
-        this(type, include, USAGE_BY_DIRECTION, Optional.empty(), Optional.empty());
-    }
-
     /** Whether this controller publishes events of that type. */
     public boolean isPublished() {
         return PUBLISHED.contains(namespace());

@@ -1,12 +1,14 @@
 package io.zitipekko.actors.controller.fabric.apisession;
 
+import com.google.protobuf.MessageLite;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
+import io.zitipekko.actors.controller.identity.SessionDeadlines;
+import io.zitipekko.actors.controller.session.token.TokenSessions;
 import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.ApiSession;
-import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
@@ -14,7 +16,6 @@ import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.SessionId;
 import io.zitipekko.actors.model.policy.ApiSessionValidity;
-import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
@@ -85,9 +86,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
      * Another controller is gone. OpenZiti's routers send the dials of a legacy session only to the controller that told them
      * of it last, so this one tells them of all sessions again.
      */
-    public enum OwnerLost implements Command {
-        INSTANCE
-    }
+    public record OwnerLost() implements Command {}
 
     /** The model changed. */
     public record Committed(Model.Commit commit) implements Command {}
@@ -158,7 +157,8 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
             }
         }
         String shown = hostname;
-        router.update(s -> s.withEdge(shown, protocols, SyncStatus.IN_PROGRESS));
+        router.update(
+                s -> s.withHostname(shown).withSupportedProtocols(protocols).withSyncStatus(SyncStatus.IN_PROGRESS));
         return fullState(router);
     }
 
@@ -232,21 +232,10 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     private static Set<String> fingerprints(ModelView view, ApiSession session) {
         Set<String> fingerprints = new LinkedHashSet<>();
         session.certFingerprints().forEach(f -> fingerprints.add(f.hex()));
-        view.findAll(
-                        ApiSessionCertificates.TYPE,
-                        ApiSessionCertificates.BY_API_SESSION,
-                        session.id().value())
+        view.findAll(ApiSessionCertificates.TYPE, ApiSessionCertificates.BY_API_SESSION, session.id())
                 .forEach(c -> fingerprints.add(c.fingerprint().hex()));
-        if (view.get(Identities.TYPE, session.identityId())
-                .flatMap(identity -> view.get(AuthPolicies.TYPE, identity.authPolicyId()))
-                .filter(AuthPolicy::certAllowExpired)
-                .isPresent()) {
-            view
-                    .findAll(
-                            Authenticators.TYPE,
-                            Authenticators.BY_IDENTITY,
-                            session.identityId().value())
-                    .stream()
+        if (SessionDeadlines.expiredAdmitted(view, session.identityId())) {
+            view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, session.identityId()).stream()
                     .map(Authenticator::credential)
                     .filter(credential -> credential instanceof Authenticator.Certificate own && own.issuedByNetwork())
                     .forEach(own -> fingerprints.add(
@@ -300,18 +289,12 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
         if (!added.isEmpty()) {
             ApiSessionAdded.Builder body = ApiSessionAdded.newBuilder();
             added.values().forEach(s -> body.addApiSessions(wire(s)));
-            toAll(remembered(Message.of(
-                    ControlContentType.API_SESSION_ADDED,
-                    Headers.EMPTY,
-                    body.build().toByteArray())));
+            toAll(remembered(message(ControlContentType.API_SESSION_ADDED, body)));
         }
         if (!updated.isEmpty()) {
             ApiSessionUpdated.Builder body = ApiSessionUpdated.newBuilder();
             updated.values().forEach(s -> body.addApiSessions(wire(s)));
-            toAll(Message.of(
-                    ControlContentType.API_SESSION_UPDATED,
-                    Headers.EMPTY,
-                    body.build().toByteArray()));
+            toAll(message(ControlContentType.API_SESSION_UPDATED, body));
         }
         return this;
     }
@@ -339,10 +322,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
                         .ifPresent(mfa -> concerned.addAll(sessions(after, mfa.identityId())));
             } else if (change.type() == AuthPolicies.TYPE) {
                 if (!rules(commit.before(), change.id()).equals(rules(after, change.id()))) {
-                    after.findAll(
-                                    Identities.TYPE,
-                                    Identities.BY_AUTH_POLICY,
-                                    change.id().value())
+                    after.findAll(Identities.TYPE, Identities.BY_AUTH_POLICY, change.id())
                             .forEach(identity -> concerned.addAll(sessions(after, identity.id())));
                 }
             } else if (change.type() == Identities.TYPE
@@ -357,7 +337,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     }
 
     private static List<ApiSession> sessions(ModelView view, EntityId identity) {
-        return view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.value());
+        return view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity);
     }
 
     /** The rules of a policy that decide what routers know of a session. */
@@ -399,22 +379,22 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
         for (List<ApiSession> chunk : chunks(List.copyOf(removed.values()))) {
             ApiSessionRemoved.Builder body = ApiSessionRemoved.newBuilder();
             chunk.forEach(s -> body.addTokens(s.token()).addIds(s.id().value()));
-            toFollowers(Message.of(
-                    ControlContentType.API_SESSION_REMOVED,
-                    Headers.EMPTY,
-                    body.build().toByteArray()));
+            toFollowers(message(ControlContentType.API_SESSION_REMOVED, body));
         }
         for (List<String> chunk : chunks(List.copyOf(removedSessions))) {
             // These tokens are signed and not stored. Routers know a session by the id in its token.
-            toFollowers(Message.of(
-                    ControlContentType.SESSION_REMOVED,
-                    Headers.EMPTY,
-                    SessionRemoved.newBuilder()
-                            .addAllTokens(chunk)
-                            .addAllIds(chunk)
-                            .build()
-                            .toByteArray()));
+            toFollowers(sessionsRemoved(chunk, chunk));
         }
+    }
+
+    private static Message sessionsRemoved(List<String> tokens, List<String> ids) {
+        return message(
+                ControlContentType.SESSION_REMOVED,
+                SessionRemoved.newBuilder().addAllTokens(tokens).addAllIds(ids));
+    }
+
+    private static Message message(int contentType, MessageLite.Builder body) {
+        return Message.of(contentType, Headers.EMPTY, body.build().toByteArray());
     }
 
     private static <T> List<List<T>> chunks(List<T> all) {
@@ -459,14 +439,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
             }
         }
         if (!gone.isEmpty()) {
-            request.router()
-                    .send(
-                            Lane.DEFAULT,
-                            ControlContentType.SESSION_REMOVED,
-                            SessionRemoved.newBuilder()
-                                    .addAllTokens(gone)
-                                    .addAllIds(ids)
-                                    .build());
+            request.router().send(Lane.DEFAULT, sessionsRemoved(gone, ids));
         }
         return this;
     }
@@ -478,13 +451,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     private boolean stands(ServiceSessionClaims claims) {
         return claims.legacy()
                 ? Orphans.standing(view, Sessions.TYPE, claims.sessionId()).isPresent()
-                : new TokenAccess(
-                                List.of(claims.sessionId().value()),
-                                claims.apiSessionId(),
-                                claims.identityId(),
-                                List.of(),
-                                claims.issuedAt())
-                        .stands(view);
+                : TokenSessions.right(claims).stands(view);
     }
 
     /** OpenZiti's routers since 1.7 name a session by its id, and only those of legacy API sessions, which are stored. */

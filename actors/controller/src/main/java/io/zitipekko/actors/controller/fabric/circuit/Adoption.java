@@ -126,11 +126,11 @@ final class Adoption {
             state.circuits().opened(entry, status, ends);
             state.dialCosts().circuitOpened(status.terminatorId());
             if (!isAsBefore(state, orphan.owner(), ends.plan().path())) {
-                context.getSelf().tell(CircuitActor.TakeOver.INSTANCE);
+                context.getSelf().tell(new CircuitActor.TakeOver());
             }
             CircuitAccess.lost(entry, state.model().view(), state.now())
                     .ifPresent(reason -> context.getSelf().tell(new CircuitActor.Remove(true, reason)));
-            return OpenCircuit.create(state, timers, entry, dial.get(), ends.plan(), status);
+            return new OpenCircuit(context, state, timers, entry, dial.get(), ends.plan(), status);
         }));
     }
 

@@ -94,26 +94,18 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     record Move(Path path) implements Command {}
 
     /** Sends the routes of an adopted circuit, so that its routers report to this controller. */
-    enum TakeOver implements Command {
-        INSTANCE
-    }
+    record TakeOver() implements Command {}
 
     /** Another controller has adopted the circuit. */
-    enum Forget implements Command {
-        INSTANCE
-    }
+    record Forget() implements Command {}
 
     /** Tries again to find a path around a lost link. */
-    enum RetryReroute implements Command {
-        INSTANCE
-    }
+    record RetryReroute() implements Command {}
 
     record TimedOut(int attempt) implements Command {}
 
     /** Retries the admission, or the search for a terminator and a path. */
-    private enum Retry implements Command {
-        INSTANCE
-    }
+    private record Retry() implements Command {}
 
     private static final String TIMER = "attempt";
 
@@ -161,7 +153,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
                 Optional<Duration> delay = request.retryAdmission(refused);
                 if (delay.isPresent()) {
                     return Behaviors.withTimers(timers -> {
-                        timers.startSingleTimer(Retry.INSTANCE, delay.get());
+                        timers.startSingleTimer(new Retry(), delay.get());
                         return Behaviors.receiveMessage(again -> create(state, opening, parent, request));
                     });
                 }
@@ -177,7 +169,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             CircuitDial dial = ((CircuitAdmission.Admitted) verdict).dial();
             CircuitId id = dial.requestedId()
                     .orElseGet(() -> new CircuitId(UUID.randomUUID().toString()));
-            CircuitTable.Entry entry = new CircuitTable.Entry(context.getSelf(), ingress.id(), dial);
+            CircuitTable.Entry entry = new CircuitTable.Entry(context.getSelf(), ingress.id(), dial, 0);
             if (!state.circuits().reserve(id, entry)) {
                 request.refuse(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "circuit id " + id + " is in use");
                 return Behaviors.stopped();
@@ -258,7 +250,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         if (outcome instanceof TerminatorSelection.None none) {
             Optional<Duration> delay = request.retrySelection();
             if (delay.isPresent()) {
-                timers.startSingleTimer(TIMER, Retry.INSTANCE, delay.get());
+                timers.startSingleTimer(TIMER, new Retry(), delay.get());
                 return this;
             }
             return fail(none.failure());
@@ -454,7 +446,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         state.dialCosts().circuitOpened(terminator.id());
         parent.tell(new Circuits.Settled(getContext().getSelf()));
         span.end();
-        Behavior<Command> open = OpenCircuit.create(state, timers, entry, dial, plan(), status);
+        Behavior<Command> open = new OpenCircuit(getContext(), state, timers, entry, dial, plan(), status);
         LogLine.debug(LOG)
                 .circuit(id)
                 .about(dial)

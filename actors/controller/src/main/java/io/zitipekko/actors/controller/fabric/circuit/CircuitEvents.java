@@ -21,13 +21,19 @@ final class CircuitEvents {
     /** @param cost cost of the chosen terminator and the path to it */
     static CircuitEvent created(
             Instant at, CircuitStatus status, CircuitDial dial, RoutePlan plan, long cost, Duration creationTime) {
-        return of(at, "created", status, dial, creationTime, route(plan, status.sockets(), cost, null));
+        return of(
+                at,
+                "created",
+                status,
+                dial.addressedService(),
+                creationTime,
+                route(plan, status.sockets(), cost, null));
     }
 
     /** The circuit has changed or ended. */
     static CircuitEvent of(Instant at, String what, CircuitStatus status, CircuitDial dial, RoutePlan plan) {
         Duration age = Duration.between(status.createdAt(), at);
-        return of(at, what, status, dial, null, route(plan, status.sockets(), null, age));
+        return of(at, what, status, dial.addressedService(), null, route(plan, status.sockets(), null, age));
     }
 
     private static CircuitEvent.Route route(
@@ -35,11 +41,11 @@ final class CircuitEvents {
         return new CircuitEvent.Route(plan.ingressAddress(), plan.egressAddress(), sockets, cost, duration);
     }
 
-    private static CircuitEvent of(
+    static CircuitEvent of(
             Instant at,
             String what,
             CircuitStatus status,
-            CircuitDial dial,
+            String addressedService,
             @Nullable Duration creationTime,
             CircuitEvent.Route route) {
         return new CircuitEvent(
@@ -47,14 +53,15 @@ final class CircuitEvents {
                 what,
                 status.id().value(),
                 status.clientId(),
-                dial.addressedService(),
+                addressedService,
                 status.terminatorId().value(),
                 status.nodes(),
                 status.links(),
                 null,
                 creationTime,
                 status.tags(),
-                route);
+                route,
+                false);
     }
 
     /**

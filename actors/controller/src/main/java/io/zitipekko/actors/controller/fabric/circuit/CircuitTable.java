@@ -64,12 +64,10 @@ public final class CircuitTable {
         private volatile @Nullable CircuitStatus status;
         private volatile @Nullable Ends ends;
 
-        /** @param ingress the requesting router */
-        Entry(ActorRef<CircuitActor.Command> actor, RouterId ingress, CircuitDial dial) {
-            this(actor, ingress, dial, 0);
-        }
-
-        /** @param adoptions how often the circuit has changed its owner */
+        /**
+         * @param ingress the requesting router
+         * @param adoptions how often the circuit has changed its owner
+         */
         Entry(ActorRef<CircuitActor.Command> actor, RouterId ingress, CircuitDial dial, int adoptions) {
             this.actor = actor;
             this.ingress = ingress;
@@ -267,7 +265,7 @@ public final class CircuitTable {
         boolean later = !told.owner().equals(self)
                 && toUpdate(own.get(), self).filter(told::isAfter).isPresent();
         if (later) {
-            own.get().actor().tell(CircuitActor.Forget.INSTANCE);
+            own.get().actor().tell(new CircuitActor.Forget());
         }
         return later;
     }

@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.path.Path;
+import io.zitipekko.actors.controller.status.CircuitSockets;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.ModelView;
@@ -115,30 +116,17 @@ public record CircuitUpdate(
                 links.stream().map(LinkId::new).toList(),
                 Instant.ofEpochMilli(createdAt),
                 Instant.ofEpochMilli(updatedAt),
-                tags);
+                tags,
+                CircuitSockets.UNKNOWN);
     }
 
     /** The event for the end of a circuit that had no owner then. */
     public CircuitEvent ended(Instant at) {
         CircuitStatus status = toStatus();
-        return new CircuitEvent(
-                at,
-                "deleted",
-                id,
-                clientId,
-                instance.isEmpty() ? service : instance + "@" + service,
-                terminator,
-                status.nodes(),
-                status.links(),
-                null,
-                null,
-                tags,
-                new CircuitEvent.Route(
-                        ingressAddress,
-                        egressAddress,
-                        status.sockets(),
-                        null,
-                        Duration.between(status.createdAt(), at)));
+        Duration age = Duration.between(status.createdAt(), at);
+        CircuitEvent.Route route = new CircuitEvent.Route(ingressAddress, egressAddress, status.sockets(), null, age);
+        return CircuitEvents.of(
+                at, "deleted", status, instance.isEmpty() ? service : instance + "@" + service, null, route);
     }
 
     /** Empty if the service is gone. */

@@ -90,9 +90,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
      * Looks for adopted circuits that have closed. OpenZiti's routers report that to a circuit's first owner only, which may
      * be gone.
      */
-    public enum FindClosed implements Command {
-        INSTANCE
-    }
+    public record FindClosed() implements Command {}
 
     private record Confirmed(List<CircuitUpdate> asked, List<CircuitUpdate> orphans) implements Command {}
 
@@ -110,9 +108,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     /** The router of a terminator does not know the terminator. */
     record TerminatorInvalid(TerminatorId id) implements Command {}
 
-    private enum Optimize implements Command {
-        INSTANCE
-    }
+    private record Optimize() implements Command {}
 
     private record Searched(@Nullable Throwable failure) implements Command {}
 
@@ -170,7 +166,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
         this.invalidate = invalidate;
         this.timers = timers;
         timers.startTimerWithFixedDelay(
-                Optimize.INSTANCE, state.settings().network().cycle());
+                new Optimize(), state.settings().network().cycle());
     }
 
     @Override

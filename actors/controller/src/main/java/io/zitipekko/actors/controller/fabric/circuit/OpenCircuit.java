@@ -66,17 +66,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
     private Instant avoidedUntil = Instant.MIN;
     private final Set<RouterId> awaited = new HashSet<>();
 
-    static Behavior<CircuitActor.Command> create(
-            CircuitContext state,
-            TimerScheduler<CircuitActor.Command> timers,
-            CircuitTable.Entry entry,
-            CircuitDial dial,
-            RoutePlan plan,
-            CircuitStatus status) {
-        return Behaviors.setup(context -> new OpenCircuit(context, state, timers, entry, dial, plan, status));
-    }
-
-    private OpenCircuit(
+    OpenCircuit(
             ActorContext<CircuitActor.Command> context,
             CircuitContext state,
             TimerScheduler<CircuitActor.Command> timers,
@@ -178,7 +168,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
     private Behavior<CircuitActor.Command> retryLater() {
         next = null;
         awaited.clear();
-        timers.startSingleTimer(TIMER, CircuitActor.RetryReroute.INSTANCE, RETRY_EVERY);
+        timers.startSingleTimer(TIMER, new CircuitActor.RetryReroute(), RETRY_EVERY);
         return this;
     }
 
@@ -202,7 +192,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
         Duration timeout = state.settings().network().routeTimeout();
         Map<RouterId, Route> routes = plan.over(path).reroute(timeout);
         awaited.addAll(routes.keySet());
-        timers.startSingleTimer(TIMER, CircuitActor.RetryReroute.INSTANCE, timeout);
+        timers.startSingleTimer(TIMER, new CircuitActor.RetryReroute(), timeout);
         for (Map.Entry<RouterId, Route> route : routes.entrySet()) {
             boolean sent = state.routers()
                     .get(route.getKey())
@@ -259,17 +249,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
         next = null;
         rerouteUntil = null;
         failures = 0;
-        status = new CircuitStatus(
-                status.id(),
-                status.clientId(),
-                status.serviceId(),
-                status.terminatorId(),
-                path.nodes(),
-                path.links(),
-                status.createdAt(),
-                state.now(),
-                status.tags(),
-                status.sockets());
+        status = status.withNodes(path.nodes()).withLinks(path.links()).withUpdatedAt(state.now());
         state.circuits().moved(entry, status, plan);
         LogLine.debug(LOG)
                 .about(this::addFieldsTo)

@@ -7,14 +7,10 @@ import io.zitipekko.actors.controller.fabric.PeerView;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.router.RouterView;
 import io.zitipekko.actors.model.id.RouterId;
-import io.zitipekko.transport.channel.Lane;
-import io.zitipekko.transport.control.ControlContentType;
-import io.zitipekko.transport.control.proto.Unroute;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,12 +69,12 @@ public final class Unroutes {
         this.cluster = cluster;
         this.clock = clock;
         cluster.receive(PassOn.class, (from, order) -> routers.get(new RouterId(order.router()))
-                .ifPresent(router -> send(router, new CircuitId(order.circuit()), order.now())));
+                .ifPresent(router -> router.unroute(new CircuitId(order.circuit()), order.now())));
     }
 
     /** @param now whether the router must not wait until buffered data has drained */
     void unroute(RouterId router, CircuitId circuit, boolean now) {
-        Optional<ConnectedRouter> reached = routers.get(router).filter(r -> send(r, circuit, now));
+        Optional<ConnectedRouter> reached = routers.get(router).filter(r -> r.unroute(circuit, now));
         if (reached.isEmpty()) {
             others.controllerOf(router)
                     .ifPresent(other -> cluster.tell(other, new PassOn(router.value(), circuit.value(), now)));
@@ -89,21 +85,12 @@ public final class Unroutes {
         }
     }
 
-    private static boolean send(ConnectedRouter router, CircuitId circuit, boolean now) {
-        return router.send(
-                Lane.HIGH,
-                ControlContentType.UNROUTE,
-                Unroute.newBuilder().setCircuitId(circuit.value()).setNow(now).build());
-    }
-
     private void remember(RouterId router, CircuitId circuit, Unsure unread) {
         unsure.compute(router, (id, known) -> {
             LinkedHashMap<CircuitId, Unsure> all = known == null ? new LinkedHashMap<>() : known;
             all.put(circuit, unread);
             if (all.size() > MOST) {
-                Iterator<CircuitId> oldest = all.keySet().iterator();
-                oldest.next();
-                oldest.remove();
+                all.remove(all.keySet().iterator().next());
             }
             return all;
         });

@@ -13,6 +13,9 @@ import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelAcceptor;
 import io.zitipekko.transport.channel.ChannelHandler;
+import io.zitipekko.transport.channel.ChannelKind;
+import io.zitipekko.transport.channel.ChannelListener;
+import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.hello.Hello;
 import io.zitipekko.transport.channel.hello.HelloAnswer;
@@ -30,13 +33,17 @@ import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.tls.TlsPeer;
+import io.zitipekko.transport.tls.listener.ClientAuth;
+import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -57,6 +64,23 @@ public final class ControlAcceptor implements ChannelAcceptor {
         this.state = state;
         this.routers = routers;
         this.anchors = TrustAnchors.of(state.settings().trust().caBundle());
+    }
+
+    /**
+     * The control protocol of a TLS listener, alone on its port or together with HTTP.
+     * The handshake requires a certificate, but only the hello shows which router it must belong to. So this acceptor
+     * checks it then.
+     */
+    public TlsServerProtocol protocol(ClassicActorSystemProvider system) {
+        ControllerSettings settings = state.settings();
+        ChannelListener listener =
+                ChannelListener.create(system, ChannelKind.CONTROL, ChannelOptions.CONTROL, settings::nodeId, this);
+        return new TlsServerProtocol(
+                Set.of(ChannelKind.CONTROL.alpn()),
+                settings.identity(),
+                ClientAuth.REQUIRE,
+                TlsServerProtocol::admitEveryone,
+                listener::handle);
     }
 
     private static Headers.Builder resultHeaders(ControllerSettings settings) {
@@ -122,7 +146,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
             return new HelloAnswer.Drop("channel type " + MESH_TYPE + " is not supported");
         }
         PeerIdentity identity = LeafVerifier.verify(peer.certificates(), anchors, state.now());
-        if (hello.token().isBlank() || hello.token().length() > EntityId.MAX_LENGTH) {
+        if (!EntityId.isPossible(hello.token())) {
             return new HelloAnswer.Drop("missing or invalid router id");
         }
         RouterId id = new RouterId(hello.token());

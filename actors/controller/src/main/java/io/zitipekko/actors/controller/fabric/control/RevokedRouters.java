@@ -22,14 +22,7 @@ final class RevokedRouters {
     /** @param told null if the router has not been told */
     private record Dismissed(Fingerprint certificate, @Nullable Instant told) {}
 
-    private final Map<RouterId, Dismissed> known = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<RouterId, Dismissed> eldest) {
-            return size() > MOST;
-        }
-    };
+    private final Map<RouterId, Dismissed> known = new LinkedHashMap<>();
 
     /**
      * A router has lost its right. Its record may not show its certificate any more.
@@ -39,6 +32,9 @@ final class RevokedRouters {
     synchronized void add(RouterId router, Fingerprint certificate, @Nullable Instant told) {
         known.remove(router);
         known.put(router, new Dismissed(certificate, told));
+        if (known.size() > MOST) {
+            known.remove(known.keySet().iterator().next());
+        }
     }
 
     /**

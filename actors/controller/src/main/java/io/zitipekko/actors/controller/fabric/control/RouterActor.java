@@ -48,7 +48,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(RouterActor.class);
 
     /** The messages of this actor. */
-    sealed interface Command {}
+    public sealed interface Command {}
 
     /**
      * A message from the router.
@@ -58,19 +58,15 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     record Received(Message message, Runnable handled) implements Command {}
 
     /** The channel has closed. */
-    enum ChannelClosed implements Command {
-        INSTANCE
-    }
+    record ChannelClosed() implements Command {}
 
     /** A terminator at this router was created. */
-    record TerminatorCreated(TerminatorId id) implements Command {}
+    public record TerminatorCreated(TerminatorId id) implements Command {}
 
     /** The router's answer to a validation. */
-    record TerminatorsValidated(ValidateTerminatorsV2Response response) implements Command {}
+    public record TerminatorsValidated(ValidateTerminatorsV2Response response) implements Command {}
 
-    private enum Tick implements Command {
-        INSTANCE
-    }
+    private record Tick() implements Command {}
 
     /** Key of a Settings message for this controller's new address. */
     private static final int NEW_ADDRESS = 1;
@@ -107,7 +103,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
         this.router = router;
         this.requests = requests;
         this.helloDue = state.now().plus(HELLO_TIMEOUT);
-        timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
+        timers.startTimerWithFixedDelay(new Tick(), TICK);
     }
 
     @Override
@@ -242,7 +238,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
     private Behavior<Command> terminatorsValidated(TerminatorsValidated validated) {
         List<Change> invalid = new ArrayList<>();
         validated.response().getStatesMap().forEach((text, answer) -> {
-            if (text.isBlank() || text.length() > EntityId.MAX_LENGTH) {
+            if (!EntityId.isPossible(text)) {
                 return;
             }
             TerminatorId id = new TerminatorId(text);

@@ -62,6 +62,6 @@ final class RouterChannelHandler implements ChannelHandler {
     @Override
     public void onClosed(String reason) {
         onClosed.accept(reason);
-        tell(RouterActor.ChannelClosed.INSTANCE);
+        tell(new RouterActor.ChannelClosed());
     }
 }

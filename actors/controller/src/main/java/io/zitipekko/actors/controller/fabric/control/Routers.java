@@ -7,7 +7,6 @@ import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.datamodel.DataModelPublisher;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
-import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -25,7 +24,6 @@ import io.zitipekko.transport.control.proto.Listener;
 import io.zitipekko.transport.control.proto.PeerState;
 import io.zitipekko.transport.control.proto.PeerStateChange;
 import io.zitipekko.transport.control.proto.PeerStateChanges;
-import io.zitipekko.transport.control.proto.ValidateTerminatorsV2Response;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorResult;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Response;
 import io.zitipekko.transport.control.proto.edge.DataState;
@@ -71,12 +69,8 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
     /** A router has changed the addresses at which it accepts links. */
     public record ListenersChanged(ConnectedRouter router) implements Command {}
 
-    /** A terminator at this router was created. */
-    public record TerminatorCreated(ConnectedRouter router, TerminatorId id) implements Command {}
-
-    /** The router's answer to a validation of its terminators. */
-    public record TerminatorsValidated(ConnectedRouter router, ValidateTerminatorsV2Response response)
-            implements Command {}
+    /** A message for the router's actor. It is dropped if the channel has closed. */
+    public record ToRouter(ConnectedRouter router, RouterActor.Command message) implements Command {}
 
     /** The hosts of these terminators may not host any more. */
     public record HostsLost(List<Terminator> terminators) implements Command {}
@@ -98,51 +92,22 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
 
     private final ControlContext state;
     private final ControlRequests requests;
-    private final ActorRef<Links.Command> links;
-    private final ActorRef<Circuits.Command> circuits;
-    private final ActorRef<ApiSessionPublisher.Command> apiSessions;
-    private final ActorRef<DataModelPublisher.Command> dataModel;
-    private final LiveIdentities connections;
+    private final FabricActors parts;
     private final Map<ConnectedRouter, ActorRef<RouterActor.Command>> actors = new HashMap<>();
 
     /** @param requests creates the handlers for this actor's reference */
     public static Behavior<Command> create(
-            ControlContext state,
-            Function<ActorRef<Command>, ControlRequests> requests,
-            ActorRef<Links.Command> links,
-            ActorRef<Circuits.Command> circuits,
-            ActorRef<ApiSessionPublisher.Command> apiSessions,
-            ActorRef<DataModelPublisher.Command> dataModel,
-            LiveIdentities connections) {
-        Behavior<Command> behavior = Behaviors.setup(context -> new Routers(
-                context,
-                state,
-                requests.apply(context.getSelf()),
-                links,
-                circuits,
-                apiSessions,
-                dataModel,
-                connections));
+            ControlContext state, Function<ActorRef<Command>, ControlRequests> requests, FabricActors parts) {
+        Behavior<Command> behavior =
+                Behaviors.setup(context -> new Routers(context, state, requests.apply(context.getSelf()), parts));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
     }
 
-    private Routers(
-            ActorContext<Command> context,
-            ControlContext state,
-            ControlRequests requests,
-            ActorRef<Links.Command> links,
-            ActorRef<Circuits.Command> circuits,
-            ActorRef<ApiSessionPublisher.Command> apiSessions,
-            ActorRef<DataModelPublisher.Command> dataModel,
-            LiveIdentities connections) {
+    private Routers(ActorContext<Command> context, ControlContext state, ControlRequests requests, FabricActors parts) {
         super(context);
         this.state = state;
         this.requests = requests;
-        this.links = links;
-        this.circuits = circuits;
-        this.apiSessions = apiSessions;
-        this.dataModel = dataModel;
-        this.connections = connections;
+        this.parts = parts;
     }
 
     @Override
@@ -154,13 +119,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
                     tellOthers(changed.router().id(), healthy(changed.router()));
                     return this;
                 })
-                .onMessage(
-                        TerminatorCreated.class,
-                        created -> toActor(created.router(), new RouterActor.TerminatorCreated(created.id())))
-                .onMessage(
-                        TerminatorsValidated.class,
-                        validated ->
-                                toActor(validated.router(), new RouterActor.TerminatorsValidated(validated.response())))
+                .onMessage(ToRouter.class, to -> toActor(to.router(), to.message()))
                 .onMessage(HostsLost.class, lost -> {
                     lost.terminators().forEach(this::tellLost);
                     return this;
@@ -214,8 +173,8 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
             router.send(Lane.DEFAULT, ControlContentType.PEER_STATE_CHANGES, others.build());
         }
         tellOthers(router.id(), healthy(router));
-        links.tell(new Links.Connected(router.id()));
-        circuits.tell(new Circuits.RouterConnected(router));
+        parts.links().tell(new Links.Connected(router.id()));
+        parts.circuits().tell(new Circuits.RouterConnected(router));
         if (!isEnrolled(router.id(), router.peer().fingerprint())) {
             // The router lost its right after its hello.
             router.close("router " + router.id() + " is disabled, deleted or not enrolled");
@@ -226,18 +185,18 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
     private Behavior<Command> closed(Closed closed) {
         ConnectedRouter router = closed.router();
         actors.remove(router);
-        apiSessions.tell(new ApiSessionPublisher.Disconnected(router));
-        dataModel.tell(new DataModelPublisher.Disconnected(router));
+        parts.apiSessions().tell(new ApiSessionPublisher.Disconnected(router));
+        parts.dataModel().tell(new DataModelPublisher.Disconnected(router));
         LogLine.info(LOG).router(router.id()).log("{} disconnected: {}", router, closed.reason());
         state.events().publish(event("router-offline", router, closed.reason()));
         if (state.routers().get(router.id()).isPresent()) {
             // The router has reconnected and was announced as healthy.
             return this;
         }
-        connections.routerGone(router.id());
+        parts.identities().routerGone(router.id());
         if (state.trusts(router.id())) {
             // Its links may still work.
-            links.tell(new Links.Disconnected(router.id()));
+            parts.links().tell(new Links.Disconnected(router.id()));
             if (state.others().router(router.id()).isPresent()) {
                 getContext().scheduleOnce(TOLD_WITHIN, getContext().getSelf(), new LookElsewhere(router.id()));
             } else {
@@ -259,7 +218,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
     /** Makes all other routers close their links with this router. They treat a deleted and a disabled router alike. */
     private void distrust(RouterId id) {
         tellOthers(id, gone(id, PeerState.REMOVED));
-        links.tell(new Links.Distrusted(id));
+        parts.links().tell(new Links.Distrusted(id));
     }
 
     private RouterEvent event(String what, ConnectedRouter router, String reason) {

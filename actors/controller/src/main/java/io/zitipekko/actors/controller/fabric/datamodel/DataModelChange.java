@@ -1,12 +1,14 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -41,6 +43,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.util.ByteString;
 
@@ -191,11 +195,11 @@ final class DataModelChange {
             }
             if (change.type() == Identities.TYPE) {
                 changedIdentities.add((IdentityId) change.id());
-                before.get(Identities.TYPE, change.id())
-                        .filter(i -> after.get(Identities.TYPE, i.id()).isEmpty())
-                        .ifPresent(i -> deletes.add(DataModelEvents.identity(Action.DELETE, i, now)));
-                after.get(Identities.TYPE, change.id())
-                        .ifPresent(i -> puts.add(DataModelEvents.identity(action(change), i, now)));
+                entityChanged(
+                        Identities.TYPE,
+                        change,
+                        (action, identity) -> DataModelEvents.identity(action, identity, now),
+                        puts::add);
             } else if (change.type() == Services.TYPE) {
                 changedServices.add((ServiceId) change.id());
                 before.get(Services.TYPE, change.id())
@@ -207,24 +211,12 @@ final class DataModelChange {
                         .ifPresent(s -> puts.add(DataModelEvents.service(action(change), s)));
             } else if (change.type() == PostureChecks.TYPE) {
                 changedChecks.add((PostureCheckId) change.id());
-                before.get(PostureChecks.TYPE, change.id())
-                        .filter(c -> after.get(PostureChecks.TYPE, c.id()).isEmpty())
-                        .ifPresent(c -> deletes.add(DataModelEvents.postureCheck(Action.DELETE, c)));
-                after.get(PostureChecks.TYPE, change.id())
-                        .ifPresent(c -> puts.add(DataModelEvents.postureCheck(action(change), c)));
+                entityChanged(PostureChecks.TYPE, change, DataModelEvents::postureCheck, puts::add);
             } else if (change.type() == ServicePolicies.TYPE) {
                 changedPolicies.add((ServicePolicyId) change.id());
-                before.get(ServicePolicies.TYPE, change.id())
-                        .filter(p -> after.get(ServicePolicies.TYPE, p.id()).isEmpty())
-                        .ifPresent(p -> deletes.add(DataModelEvents.servicePolicy(Action.DELETE, p)));
-                after.get(ServicePolicies.TYPE, change.id())
-                        .ifPresent(p -> puts.add(DataModelEvents.servicePolicy(action(change), p)));
+                entityChanged(ServicePolicies.TYPE, change, DataModelEvents::servicePolicy, puts::add);
             } else if (change.type() == ConfigTypes.TYPE) {
-                before.get(ConfigTypes.TYPE, change.id())
-                        .filter(t -> after.get(ConfigTypes.TYPE, t.id()).isEmpty())
-                        .ifPresent(t -> deletes.add(DataModelEvents.configType(Action.DELETE, t)));
-                after.get(ConfigTypes.TYPE, change.id())
-                        .ifPresent(t -> puts.add(0, DataModelEvents.configType(action(change), t)));
+                entityChanged(ConfigTypes.TYPE, change, DataModelEvents::configType, event -> puts.add(0, event));
             } else if (change.type() == Configs.TYPE) {
                 configChanged(change);
             } else if (change.type() == EdgeRouters.TYPE) {
@@ -234,11 +226,17 @@ final class DataModelChange {
             } else if (change.type() == Controllers.TYPE) {
                 controllerChanged(change);
             } else if (change.type() == Revocations.TYPE) {
-                before.get(Revocations.TYPE, change.id())
-                        .filter(r -> after.get(Revocations.TYPE, r.id()).isEmpty())
-                        .ifPresent(r -> deletes.add(DataModelEvents.revocation(Action.DELETE, r)));
-                after.get(Revocations.TYPE, change.id())
-                        .ifPresent(r -> revocations.add(DataModelEvents.revocation(action(change), r)));
+                entityChanged(Revocations.TYPE, change, DataModelEvents::revocation, revocations::add);
+            }
+        }
+
+        private <E extends Entity> void entityChanged(
+                EntityType<E> type, Change change, BiFunction<Action, E, Event> event, Consumer<Event> put) {
+            Optional<E> is = after.get(type, change.id());
+            if (is.isPresent()) {
+                put.accept(event.apply(action(change), is.get()));
+            } else {
+                before.get(type, change.id()).ifPresent(was -> deletes.add(event.apply(Action.DELETE, was)));
             }
         }
 
@@ -260,23 +258,20 @@ final class DataModelChange {
         /** Controllers may share a certificate, so a key leaves with the last controller that lists it. */
         private void controllerChanged(Change change) {
             for (Controller.SigningCertificate certificate : certificates(before, change)) {
-                if (after.count(
-                                Controllers.TYPE,
-                                Controllers.BY_KEY,
-                                certificate.fingerprint().hex())
-                        == 0) {
+                if (!lists(after, certificate)) {
                     keys.event(Action.DELETE, certificate).ifPresent(removedKeys::add);
                 }
             }
             for (Controller.SigningCertificate certificate : certificates(after, change)) {
-                if (before.count(
-                                Controllers.TYPE,
-                                Controllers.BY_KEY,
-                                certificate.fingerprint().hex())
-                        == 0) {
+                if (!lists(before, certificate)) {
                     keys.event(Action.CREATE, certificate).ifPresent(puts::add);
                 }
             }
+        }
+
+        private static boolean lists(ModelView view, Controller.SigningCertificate certificate) {
+            String kid = certificate.fingerprint().hex();
+            return view.count(Controllers.TYPE, Controllers.BY_KEY, kid) > 0;
         }
 
         private static List<Controller.SigningCertificate> certificates(ModelView view, Change change) {

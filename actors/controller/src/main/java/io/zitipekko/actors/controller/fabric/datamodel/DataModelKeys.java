@@ -71,22 +71,18 @@ final class DataModelKeys {
      * stays.
      */
     Optional<DataState.Event> event(DataState.Action action, Ca ca) {
-        if (ownIds.contains(ca.fingerprint().hex())) {
-            return Optional.empty();
-        }
-        Map<Fingerprint, DataState.PublicKey> key = new LinkedHashMap<>();
-        put(key, Pem.certificates(ca.certPem()).get(0), Usage.CLIENT_X509_CERT_VALIDATION);
-        return key.values().stream().map(only -> event(action, only)).findFirst();
+        return event(action, ca.fingerprint(), ca.certPem(), Usage.CLIENT_X509_CERT_VALIDATION);
     }
 
     /** The event for an added or removed key of another controller. Empty for the keys of this controller. */
-    Optional<DataState.Event> event(DataState.Action action, Controller.SigningCertificate certificate) {
-        if (ownIds.contains(certificate.fingerprint().hex())) {
-            return Optional.empty();
-        }
-        Map<Fingerprint, DataState.PublicKey> key = new LinkedHashMap<>();
-        put(key, Pem.certificates(certificate.pem()).get(0), Usage.JWT_VALIDATION, Usage.CLIENT_X509_CERT_VALIDATION);
-        return key.values().stream().map(only -> event(action, only)).findFirst();
+    Optional<DataState.Event> event(DataState.Action action, Controller.SigningCertificate key) {
+        return event(action, key.fingerprint(), key.pem(), Usage.JWT_VALIDATION, Usage.CLIENT_X509_CERT_VALIDATION);
+    }
+
+    private Optional<DataState.Event> event(DataState.Action action, Fingerprint kid, String pem, Usage... usages) {
+        return ownIds.contains(kid.hex())
+                ? Optional.empty()
+                : Optional.of(event(action, key(Pem.certificates(pem).get(0), usages)));
     }
 
     private static DataState.Event event(DataState.Action action, DataState.PublicKey key) {
@@ -98,13 +94,16 @@ final class DataModelKeys {
     }
 
     private static void put(Map<Fingerprint, DataState.PublicKey> keys, X509Certificate certificate, Usage... usages) {
-        Fingerprint kid = Fingerprint.of(certificate);
-        DataState.PublicKey.Builder key = DataState.PublicKey.newBuilder()
-                .setKid(kid.hex())
+        keys.putIfAbsent(Fingerprint.of(certificate), key(certificate, usages));
+    }
+
+    private static DataState.PublicKey key(X509Certificate certificate, Usage... usages) {
+        return DataState.PublicKey.newBuilder()
+                .setKid(Fingerprint.of(certificate).hex())
                 .setFormat(Format.X509_CERT_DER)
                 .setData(der(certificate))
-                .addAllUsages(List.of(usages));
-        keys.putIfAbsent(kid, key.build());
+                .addAllUsages(List.of(usages))
+                .build();
     }
 
     private static ByteString der(X509Certificate certificate) {

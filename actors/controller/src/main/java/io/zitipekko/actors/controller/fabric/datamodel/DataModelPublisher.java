@@ -18,6 +18,7 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.edge.DataState;
 import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.text.Cause;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,9 +101,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
 
     private record KeyArrived(Collection<X509Certificate> certificates) implements Command {}
 
-    private enum TellIndex implements Command {
-        INSTANCE
-    }
+    private record TellIndex() implements Command {}
 
     /** A router may have room again. */
     private record Room(ConnectedRouter router) implements Command {}
@@ -167,7 +166,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
         this.timers = timers;
         this.keys = DataModelKeys.of(state.settings(), signingKeys.certificates());
         signingKeys.onChange(() -> context.getSelf().tell(new NewKey()));
-        timers.startTimerWithFixedDelay(TellIndex.INSTANCE, TELL_INDEX_EVERY);
+        timers.startTimerWithFixedDelay(new TellIndex(), TELL_INDEX_EVERY);
     }
 
     @Override
@@ -296,9 +295,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
                         (snapshot, failure) -> failure == null
                                 ? new Encoded(snapshot)
                                 : new NotEncoded(
-                                        form,
-                                        String.valueOf((failure.getCause() == null ? failure : failure.getCause())
-                                                .getMessage())));
+                                        form, String.valueOf(Cause.of(failure).getMessage())));
     }
 
     private Behavior<Command> encoded(Encoded done) {

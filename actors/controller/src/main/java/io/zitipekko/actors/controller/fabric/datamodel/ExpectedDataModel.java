@@ -1,6 +1,5 @@
 package io.zitipekko.actors.controller.fabric.datamodel;
 
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import io.zitipekko.actors.controller.fabric.FabricContext;
 import io.zitipekko.actors.model.ModelView;
@@ -9,8 +8,6 @@ import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.ref.SoftReference;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +38,8 @@ public final class ExpectedDataModel {
         ByteString model = snapshot.messages(router, keys.events(state.model().view()), Headers.EMPTY)
                 .getFirst()
                 .body();
-        ByteString body = ByteString.fromArrayUnsafe(lengthOf(model)).concat(model);
+        byte[] prefix = RelationEncoder.prefix(STATE_FIELD, model.size()).toByteArray();
+        ByteString body = ByteString.fromArrayUnsafe(prefix).concat(model);
         return Message.of(
                 ControlContentType.VALIDATE_DATA_STATE_REQUEST,
                 Headers.EMPTY,
@@ -56,20 +54,5 @@ public final class ExpectedDataModel {
         DataModelSnapshot made = DataModelSnapshot.of(view, DataModelSnapshot.Form.WHOLE, state.now());
         last = new SoftReference<>(made);
         return made;
-    }
-
-    /** The tag and length of the field that holds the model. */
-    private static byte[] lengthOf(ByteString model) {
-        byte[] prefix = new byte
-                [CodedOutputStream.computeTagSize(STATE_FIELD)
-                        + CodedOutputStream.computeUInt32SizeNoTag(model.size())];
-        CodedOutputStream out = CodedOutputStream.newInstance(prefix);
-        try {
-            out.writeTag(STATE_FIELD, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-            out.writeUInt32NoTag(model.size());
-        } catch (IOException e) {
-            throw new UncheckedIOException("the prefix has its exact size", e);
-        }
-        return prefix;
     }
 }

@@ -72,7 +72,7 @@ final class RelationEncoder {
     }
 
     /** The tag and the length before an embedded message. */
-    private static ByteString prefix(int field, int length) {
+    static ByteString prefix(int field, int length) {
         ByteString.Output out = ByteString.newOutput(16);
         CodedOutputStream coded = CodedOutputStream.newInstance(out);
         try {

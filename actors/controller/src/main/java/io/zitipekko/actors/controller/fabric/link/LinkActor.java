@@ -47,9 +47,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
     record Measured(RouterId from, Duration latency) implements Command {}
 
     /** The router that accepted the link reported the latencies of its links without this one. */
-    enum NotMeasured implements Command {
-        INSTANCE
-    }
+    record NotMeasured() implements Command {}
 
     /** The dialing router listed all its links without this one. */
     record NotListed(RouterId source) implements Command {}
@@ -61,23 +59,15 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
     record Distrusted(RouterId router) implements Command {}
 
     /** An operator has changed the {@link LinkSettings} of the link, here or at another controller. */
-    enum Changed implements Command {
-        INSTANCE
-    }
+    record Changed() implements Command {}
 
     /** An operator removes the link. */
-    enum Close implements Command {
-        INSTANCE
-    }
+    record Close() implements Command {}
 
     /** {@link Links} has removed the link and sends nothing more. */
-    enum Forgotten implements Command {
-        INSTANCE
-    }
+    record Forgotten() implements Command {}
 
-    private enum Expired implements Command {
-        INSTANCE
-    }
+    private record Expired() implements Command {}
 
     private static final Duration KEEP_FAILED = Duration.ofSeconds(30);
     /**
@@ -192,14 +182,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
         if (update.source().equals(source)
                 && update.iteration() == report.iteration()
                 && Integer.compareUnsigned(update.stateIteration(), report.stateIteration()) > 0) {
-            report = new LinkReport(
-                    id,
-                    report.dest(),
-                    report.protocol(),
-                    report.dialAddress(),
-                    report.iteration(),
-                    update.stateIteration(),
-                    update.connections());
+            report = report.withStateIteration(update.stateIteration()).withConnections(update.connections());
             show();
             publish("connectionsChanged", "reported by its dialer");
         }
@@ -222,7 +205,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
         linkState = newState;
         show();
         listener.lost(id);
-        timers.startSingleTimer(Expired.INSTANCE, KEEP_FAILED);
+        timers.startSingleTimer(new Expired(), KEEP_FAILED);
         publish(newState == State.DUPLICATE ? "duplicate" : "fault", reason);
     }
 
@@ -248,7 +231,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
             destMeasures = true;
             notMeasured = 0;
             if (orphaned && linkState == State.CONNECTED) {
-                timers.startSingleTimer(Expired.INSTANCE, KEEP_ORPHANED);
+                timers.startSingleTimer(new Expired(), KEEP_ORPHANED);
             }
         } else {
             return this;
@@ -273,7 +256,7 @@ public final class LinkActor extends AbstractBehavior<LinkActor.Command> {
         if (disconnected.router().equals(source) && linkState == State.CONNECTED) {
             orphaned = true;
             state.links().remove(id);
-            timers.startSingleTimer(Expired.INSTANCE, KEEP_ORPHANED);
+            timers.startSingleTimer(new Expired(), KEEP_ORPHANED);
             publish("routerLinkDisconnectedDest", "its dialer disconnected");
         }
         return this;

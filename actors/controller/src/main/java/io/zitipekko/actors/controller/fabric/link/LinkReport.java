@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.link;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.id.RouterId;
@@ -10,6 +11,7 @@ import java.util.List;
  *
  * @param stateIteration version of {@code connections}; an older report is ignored
  */
+@RecordBuilder
 public record LinkReport(
         LinkId id,
         RouterId dest,
@@ -17,7 +19,8 @@ public record LinkReport(
         String dialAddress,
         int iteration,
         int stateIteration,
-        List<LinkStatus.Connection> connections) {
+        List<LinkStatus.Connection> connections)
+        implements LinkReportBuilder.With {
     public LinkReport {
         connections = List.copyOf(connections);
     }

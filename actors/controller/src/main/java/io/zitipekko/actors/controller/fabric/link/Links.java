@@ -120,7 +120,7 @@ public final class Links extends AbstractBehavior<Links.Command> {
                 .onMessage(Distrusted.class, this::distrusted)
                 .onMessage(Connected.class, this::connected)
                 .onMessage(Update.class, this::update)
-                .onMessage(Changed.class, changed -> forward(changed.link(), LinkActor.Changed.INSTANCE))
+                .onMessage(Changed.class, changed -> forward(changed.link(), new LinkActor.Changed()))
                 .onMessage(Remove.class, this::remove)
                 .onMessage(Gone.class, this::gone)
                 .onMessage(Ended.class, this::ended)
@@ -199,7 +199,7 @@ public final class Links extends AbstractBehavior<Links.Command> {
         measured.latencies().forEach((id, latency) -> forward(id, new LinkActor.Measured(measured.from(), latency)));
         accepted.getOrDefault(measured.from(), Set.of()).stream()
                 .filter(id -> !measured.latencies().containsKey(id))
-                .forEach(id -> forward(id, LinkActor.NotMeasured.INSTANCE));
+                .forEach(id -> forward(id, new LinkActor.NotMeasured()));
         return this;
     }
 
@@ -224,17 +224,17 @@ public final class Links extends AbstractBehavior<Links.Command> {
             state.linkSettings().change(update.link(), update.staticCost(), update.down());
         }
         update.replyTo().tell(known);
-        return forward(update.link(), LinkActor.Changed.INSTANCE);
+        return forward(update.link(), new LinkActor.Changed());
     }
 
     private Behavior<Command> remove(Remove remove) {
         remove.replyTo().tell(links.containsKey(remove.link()));
-        return forward(remove.link(), LinkActor.Close.INSTANCE);
+        return forward(remove.link(), new LinkActor.Close());
     }
 
     private Behavior<Command> gone(Gone gone) {
         forget(gone.link(), gone.actor());
-        gone.actor().tell(LinkActor.Forgotten.INSTANCE);
+        gone.actor().tell(new LinkActor.Forgotten());
         return this;
     }
 

@@ -176,7 +176,7 @@ final class CircuitSharing {
     void findClosed(Instant now) {
         if (!foundClosed.plus(FIND_CLOSED).isAfter(now)) {
             foundClosed = now;
-            circuits.tell(Circuits.FindClosed.INSTANCE);
+            circuits.tell(new Circuits.FindClosed());
         }
     }
 

@@ -2,10 +2,8 @@ package io.zitipekko.actors.controller.fabric.peer;
 
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
-import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
-import io.zitipekko.actors.controller.fabric.circuit.Circuits;
+import io.zitipekko.actors.controller.fabric.control.FabricActors;
 import io.zitipekko.actors.controller.fabric.control.Routers;
-import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
@@ -55,17 +53,11 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
 
     private record Reachable(String controller) implements Command {}
 
-    private enum Flush implements Command {
-        INSTANCE
-    }
+    private record Flush() implements Command {}
 
-    private enum Rested implements Command {
-        INSTANCE
-    }
+    private record Rested() implements Command {}
 
-    private enum Tick implements Command {
-        INSTANCE
-    }
+    private record Tick() implements Command {}
 
     private static final Duration TICK = Duration.ofMillis(250);
     private static final Duration REST = Duration.ofMillis(10);
@@ -88,15 +80,10 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
     private final AtomicBoolean awake = new AtomicBoolean();
     private @Nullable Instant outdatedSince;
 
-    public static Behavior<Command> create(
-            PeerContext state,
-            ActorRef<Routers.Command> routers,
-            ActorRef<Links.Command> links,
-            ActorRef<Circuits.Command> circuits,
-            ActorRef<ApiSessionPublisher.Command> apiSessions) {
+    public static Behavior<Command> create(PeerContext state, ActorRef<Routers.Command> routers, FabricActors parts) {
         Behavior<Command> behavior = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            CircuitSharing sharing = new CircuitSharing(state, circuits);
-            ReceivedUpdates incoming = new ReceivedUpdates(state, routers, links, apiSessions, sharing);
+            CircuitSharing sharing = new CircuitSharing(state, parts.circuits());
+            ReceivedUpdates incoming = new ReceivedUpdates(state, routers, parts, sharing);
             return new FabricSharing(context, timers, state, incoming, sharing);
         }));
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
@@ -140,7 +127,7 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
         cluster.receive(SyncRequest.class, (from, wanted) -> self.tell(new Wanted(from)));
         cluster.receive(SyncAck.class, (from, received) -> self.tell(new Received(from, received.parts())));
         cluster.onReachable(controller -> self.tell(new Reachable(controller)));
-        timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
+        timers.startTimerWithFixedDelay(new Tick(), TICK);
         if (!others.present()) {
             others.isReady();
         }
@@ -151,7 +138,7 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
         if (others.present()) {
             note.run();
             if (awake.compareAndSet(false, true)) {
-                self.tell(Flush.INSTANCE);
+                self.tell(new Flush());
             }
         }
     }
@@ -188,7 +175,7 @@ public final class FabricSharing extends AbstractBehavior<FabricSharing.Command>
     }
 
     private Behavior<Command> flush() {
-        timers.startSingleTimer(Rested.INSTANCE, REST);
+        timers.startSingleTimer(new Rested(), REST);
         own.tellChanges();
         return this;
     }

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.peer;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.controller.cluster.ControllerMessage;
 import io.zitipekko.actors.controller.cluster.WireName;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param links operators' latest settings of links
  */
 @WireName("FabricNews")
+@RecordBuilder
 public record FabricUpdate(
         long start,
         long number,
@@ -43,7 +45,7 @@ public record FabricUpdate(
         List<CircuitUpdate> circuits,
         List<Closed> closed,
         List<ChangedLink> links)
-        implements ControllerMessage {
+        implements ControllerMessage, FabricUpdateBuilder.With {
     public FabricUpdate {
         hosted = present(hosted);
         unhosted = present(unhosted);
@@ -57,23 +59,7 @@ public record FabricUpdate(
 
     /** This update with a part number. One that is there already stays. */
     FabricUpdate numbered(int expected) {
-        return part != null
-                ? this
-                : new FabricUpdate(
-                        start,
-                        number,
-                        whole,
-                        expected,
-                        last,
-                        modelIndex,
-                        hosted,
-                        unhosted,
-                        online,
-                        offline,
-                        quiesced,
-                        circuits,
-                        closed,
-                        links);
+        return part != null ? this : withPart(expected);
     }
 
     int partNumber() {

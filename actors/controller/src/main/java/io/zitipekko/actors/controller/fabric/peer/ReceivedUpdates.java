@@ -3,6 +3,8 @@ package io.zitipekko.actors.controller.fabric.peer;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
+import io.zitipekko.actors.controller.fabric.control.FabricActors;
+import io.zitipekko.actors.controller.fabric.control.RouterActor;
 import io.zitipekko.actors.controller.fabric.control.Routers;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
@@ -62,26 +64,19 @@ final class ReceivedUpdates {
     private final ControllerCluster cluster;
     private final OtherControllers others;
     private final ActorRef<Routers.Command> routers;
-    private final ActorRef<Links.Command> links;
-    private final ActorRef<ApiSessionPublisher.Command> apiSessions;
+    private final FabricActors parts;
     private final CircuitSharing circuits;
     private final Map<String, Peer> peers = new HashMap<>();
     private final Deque<Unchecked> unchecked = new ArrayDeque<>();
     /** Whether a controller is gone, and the routers have not been told yet. */
     private boolean sessionsLackOwner;
 
-    ReceivedUpdates(
-            PeerContext state,
-            ActorRef<Routers.Command> routers,
-            ActorRef<Links.Command> links,
-            ActorRef<ApiSessionPublisher.Command> apiSessions,
-            CircuitSharing circuits) {
+    ReceivedUpdates(PeerContext state, ActorRef<Routers.Command> routers, FabricActors parts, CircuitSharing circuits) {
         this.state = state;
         this.cluster = state.cluster();
         this.others = state.others();
         this.routers = routers;
-        this.links = links;
-        this.apiSessions = apiSessions;
+        this.parts = parts;
         this.circuits = circuits;
     }
 
@@ -132,7 +127,7 @@ final class ReceivedUpdates {
         }
         for (FabricUpdate.ChangedLink link : update.links()) {
             if (link.addTo(state.linkSettings())) {
-                links.tell(new Links.Changed(new LinkId(link.link())));
+                parts.links().tell(new Links.Changed(new LinkId(link.link())));
             }
         }
         for (FabricUpdate.Removed removed : update.unhosted()) {
@@ -159,7 +154,8 @@ final class ReceivedUpdates {
         if (displaced.isPresent() && mayBeOld && !known) {
             state.routers()
                     .get(terminator.routerId())
-                    .ifPresent(router -> routers.tell(new Routers.TerminatorCreated(router, terminator.id())));
+                    .ifPresent(router -> routers.tell(
+                            new Routers.ToRouter(router, new RouterActor.TerminatorCreated(terminator.id()))));
         }
         return displaced.isPresent();
     }
@@ -179,7 +175,7 @@ final class ReceivedUpdates {
     /** Forgets the updates of all controllers, because there are no others any more. */
     void forgetAll() {
         if (!peers.isEmpty()) {
-            apiSessions.tell(ApiSessionPublisher.OwnerLost.INSTANCE);
+            parts.apiSessions().tell(new ApiSessionPublisher.OwnerLost());
         }
         peers.keySet().forEach(others::lost);
         peers.clear();
@@ -222,7 +218,7 @@ final class ReceivedUpdates {
         // Without a leader, this controller is the wrong owner.
         if (sessionsLackOwner && others.followed()) {
             sessionsLackOwner = false;
-            apiSessions.tell(ApiSessionPublisher.OwnerLost.INSTANCE);
+            parts.apiSessions().tell(new ApiSessionPublisher.OwnerLost());
         }
         return complete;
     }

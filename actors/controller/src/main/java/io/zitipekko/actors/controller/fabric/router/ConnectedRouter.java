@@ -13,7 +13,10 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.LaneShare;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.proto.Unroute;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
+import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -75,6 +78,13 @@ public final class ConnectedRouter {
         return !dismissed && channel.send(lane, message);
     }
 
+    /** Makes the router remove a circuit. {@code now} drops buffered data. */
+    public boolean unroute(CircuitId circuit, boolean now) {
+        Unroute unroute =
+                Unroute.newBuilder().setCircuitId(circuit.value()).setNow(now).build();
+        return send(Lane.HIGH, ControlContentType.UNROUTE, unroute);
+    }
+
     /**
      * Sends large amounts of data that must wait for room. Only one sender may use it, and must check
      * {@link #isDismissed} first.
@@ -90,9 +100,14 @@ public final class ConnectedRouter {
         return channel.reply(lane, request, answer);
     }
 
-    /** Answers a request with a protobuf body. */
-    public boolean reply(Lane lane, Message request, int contentType, MessageLite body) {
-        return reply(lane, request, Message.of(contentType, Headers.EMPTY, body.toByteArray()));
+    /** Answers a request on the default lane. */
+    public boolean reply(Message request, Message answer) {
+        return reply(Lane.DEFAULT, request, answer);
+    }
+
+    /** Answers a request with a protobuf body, on the default lane. */
+    public boolean reply(Message request, int contentType, MessageLite body) {
+        return reply(request, Message.of(contentType, Headers.EMPTY, body.toByteArray()));
     }
 
     public CompletionStage<Message> request(Lane lane, Message message, Duration timeout) {

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The soft terminators of one service, also indexed by instance. A host may announce very many, so neither
@@ -16,11 +15,6 @@ import org.jspecify.annotations.Nullable;
 final class ServiceTerminators {
     private final Map<TerminatorId, Terminator> all = new ConcurrentHashMap<>(1);
     private final Map<String, Map<TerminatorId, Terminator>> byInstance = new ConcurrentHashMap<>(1);
-
-    @Nullable
-    Terminator get(TerminatorId id) {
-        return all.get(id);
-    }
 
     Set<TerminatorId> ids() {
         return Collections.unmodifiableSet(all.keySet());

@@ -130,11 +130,6 @@ public final class SoftTerminators {
         listener = newListener;
     }
 
-    /** Adds a terminator that does not depend on a session. */
-    public Announcement announce(Terminator wanted) {
-        return announce(wanted, null);
-    }
-
     /**
      * Adds a terminator that a router announces. A repeated announcement does no harm (protocol/03 section 10).
      *
@@ -305,12 +300,7 @@ public final class SoftTerminators {
     private boolean configuredInstanceFree(Terminator wanted) {
         ModelView view = model.view();
         return wanted.instanceId().isEmpty()
-                || view
-                        .findAll(
-                                Terminators.TYPE,
-                                Terminators.BY_SERVICE,
-                                wanted.serviceId().value())
-                        .stream()
+                || view.findAll(Terminators.TYPE, Terminators.BY_SERVICE, wanted.serviceId()).stream()
                         .noneMatch(other -> sharesInstanceWithOther(other, wanted)
                                 && Orphans.stands(view, Terminators.TYPE, other));
     }

@@ -24,36 +24,16 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds terminators: the configured ones of the model, and the soft ones. Thread-safe. */
-public final class TerminatorDirectory implements TerminatorView {
+/**
+ * Finds terminators: the configured ones of the model, and the soft ones. Thread-safe.
+ *
+ * @param soft the terminators that routers announce
+ * @param costs the dynamic costs
+ * @param quiesced the routers whose terminators are out of normal use
+ */
+public record TerminatorDirectory(Model model, SoftTerminators soft, DialCosts costs, QuiescedRouters quiesced)
+        implements TerminatorView {
     private static final Logger LOG = LoggerFactory.getLogger(TerminatorDirectory.class);
-
-    private final Model model;
-    private final SoftTerminators soft;
-    private final DialCosts costs;
-    private final QuiescedRouters quiesced;
-
-    public TerminatorDirectory(Model model, SoftTerminators soft, DialCosts costs, QuiescedRouters quiesced) {
-        this.model = model;
-        this.soft = soft;
-        this.costs = costs;
-        this.quiesced = quiesced;
-    }
-
-    /** The terminators that routers announce. */
-    public SoftTerminators soft() {
-        return soft;
-    }
-
-    /** The dynamic costs. */
-    public DialCosts costs() {
-        return costs;
-    }
-
-    /** The routers whose terminators are out of normal use. */
-    public QuiescedRouters quiesced() {
-        return quiesced;
-    }
 
     /** Finds a terminator, soft or configured. */
     public Optional<Terminator> find(TerminatorId id) {
@@ -116,7 +96,7 @@ public final class TerminatorDirectory implements TerminatorView {
     /** All terminators of a router. */
     public List<Terminator> ofRouter(RouterId router) {
         ModelView view = model.view();
-        List<Terminator> all = standing(view, view.findAll(Terminators.TYPE, Terminators.BY_ROUTER, router.value()));
+        List<Terminator> all = standing(view, view.findAll(Terminators.TYPE, Terminators.BY_ROUTER, router));
         soft.ofRouter(router).forEach(id -> soft.get(id).ifPresent(all::add));
         return all;
     }
@@ -139,7 +119,7 @@ public final class TerminatorDirectory implements TerminatorView {
     }
 
     private static List<Terminator> configured(ModelView view, ServiceId service) {
-        return standing(view, view.findAll(Terminators.TYPE, Terminators.BY_SERVICE, service.value()));
+        return standing(view, view.findAll(Terminators.TYPE, Terminators.BY_SERVICE, service));
     }
 
     /** Leaves out terminators whose service or router is deleted: they themselves are deleted a little later. */

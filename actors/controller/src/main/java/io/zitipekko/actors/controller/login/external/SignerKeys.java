@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.security.PublicKey;
@@ -178,7 +179,7 @@ final class SignerKeys {
         private synchronized @Nullable Void fetched(
                 @Nullable Map<String, PublicKey> fetched, @Nullable Throwable failure) {
             if (fetched == null) {
-                warn(failure == null ? new IOException("no response") : BoundedWork.cause(failure));
+                warn(failure == null ? new IOException("no response") : Cause.of(failure));
             } else {
                 keys = fetched;
                 fetchedAt = clock.instant();

@@ -1,5 +1,5 @@
 /**
- * Tokens of identity providers. {@code SignerTokens} is the entry point: it finds the signer of a token, verifies the
+ * Tokens of identity providers. {@code ExternalTokens} is the entry point: it finds the signer of a token, verifies the
  * token with the signer's keys, and finds the identity.
  */
 @NullMarked

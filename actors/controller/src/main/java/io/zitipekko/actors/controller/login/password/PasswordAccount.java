@@ -13,7 +13,6 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.transport.logging.LogLine;
-import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -66,9 +65,7 @@ public record PasswordAccount(
                         .forEach(lockout -> LogLine.warn(LOG)
                                 .identity(lockout.id())
                                 .log("identity {} was locked out after too many failed login attempts", lockout.id())))
-                .exceptionallyCompose(failure -> retries > 0
-                                && Cause.of(failure) instanceof ModelException refusal
-                                && refusal.kind() == ModelException.Kind.CONFLICT
+                .exceptionallyCompose(failure -> retries > 0 && ModelException.is(failure, ModelException.Kind.CONFLICT)
                         ? update(model, id, decision, retries - 1)
                         : CompletableFuture.failedFuture(failure));
     }

@@ -22,6 +22,8 @@ import java.util.concurrent.CompletionStage;
  * policy limits them.
  */
 public final class PasswordLogin {
+    private static final int LONGEST_USERNAME = 100;
+
     private final Model model;
     private final PasswordHashing passwords;
     private final LoginAttempts attempts;
@@ -36,6 +38,9 @@ public final class PasswordLogin {
 
     /** Fails with {@link BoundedWork.Overloaded} if too many passwords are waiting for their hash. */
     public CompletionStage<LoginCheck> check(String username, String password) {
+        if (username.length() > LONGEST_USERNAME || password.length() > PasswordHashing.LONGEST) {
+            return CompletableFuture.completedFuture(new LoginCheck.Failed("username or password is too long"));
+        }
         ModelView view = model.view();
         Optional<Authenticator> authenticator = view.find(Authenticators.TYPE, Authenticators.BY_USERNAME, username);
         Optional<Identity> identity = authenticator.flatMap(a -> view.get(Identities.TYPE, a.identityId()));
@@ -59,7 +64,13 @@ public final class PasswordLogin {
                             authenticator.get()));
         }
         LoginCheck passed = new LoginCheck.Passed(
-                identity.get(), authenticator.get().id(), Optional.empty(), false, Optional.empty(), Optional.empty());
+                identity.get(),
+                authenticator.get().id(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         return attempts.password(authenticator.get().id(), password).thenApply(outcome -> switch (outcome) {
             case RIGHT -> passed;
             case WRONG ->
@@ -72,9 +83,6 @@ public final class PasswordLogin {
     }
 
     private CompletionStage<LoginCheck> refuse(String password, LoginCheck refused) {
-        if (password.length() > PasswordHashing.LONGEST) {
-            return CompletableFuture.completedFuture(refused);
-        }
         return passwords.matches(Optional.empty(), password).thenApply(no -> refused);
     }
 }

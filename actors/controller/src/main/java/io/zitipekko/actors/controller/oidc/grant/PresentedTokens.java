@@ -25,16 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** Checks the tokens that clients exchange for new ones (protocol/05 section 6.4). */
-final class PresentedTokens {
-    private final Model model;
-    private final OidcTokens tokens;
-    private final InstantSource clock;
-
-    PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
-        this.model = model;
-        this.tokens = tokens;
-        this.clock = clock;
-    }
+record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
 
     /**
      * The claims of a valid token that this client may use.

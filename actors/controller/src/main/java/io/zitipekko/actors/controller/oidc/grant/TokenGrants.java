@@ -12,7 +12,6 @@ import io.zitipekko.actors.controller.session.SessionCertificateSigner;
 import io.zitipekko.actors.controller.session.token.SessionArrivals;
 import io.zitipekko.actors.controller.session.token.TokenLogins;
 import io.zitipekko.actors.controller.settings.TokenDurations;
-import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.token.SignedTokens;
@@ -21,6 +20,7 @@ import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcTokens;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
+import io.zitipekko.transport.text.Cause;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -264,7 +264,7 @@ public final class TokenGrants {
                         proofs.add(Fingerprint.of(signed.leaf()));
                         return new Certified(claims.withCertFingerprints(proofs), signed.chainPem());
                     }
-                    Throwable cause = BoundedWork.cause(failure);
+                    Throwable cause = Cause.of(failure);
                     if (cause instanceof EnrollmentException refusal) {
                         throw new OidcException(
                                 Code.INVALID_REQUEST,

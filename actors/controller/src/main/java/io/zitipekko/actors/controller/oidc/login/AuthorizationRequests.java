@@ -47,14 +47,20 @@ public final class AuthorizationRequests {
     private static final int LONGEST_IN_ID = LONGEST_ID * 3 / 4 - SIGNATURE_BYTES;
     private static final int LONGEST = 4096;
 
+    static final int MOST_LONG_REQUESTS = 2_000;
+
+    /** A request that is too long for an id. Its owner is the client's address. */
+    private record LongRequest(String address, Instant end, byte[] bytes) {}
+
     private final InstantSource clock;
-    private final LongRequests longRequests;
+    private final ExpiringTable<LongRequest> longRequests;
     private final SecureRandom random = new SecureRandom();
     private final SecretKeySpec secret;
 
     public AuthorizationRequests(InstantSource clock) {
         this.clock = clock;
-        this.longRequests = new LongRequests(clock);
+        this.longRequests = new ExpiringTable<>(
+                MOST_LONG_REQUESTS, MOST_LONG_REQUESTS, LongRequest::address, LongRequest::end, clock);
         byte[] bytes = new byte[32];
         random.nextBytes(bytes);
         this.secret = new SecretKeySpec(bytes, ALGORITHM);
@@ -115,7 +121,7 @@ public final class AuthorizationRequests {
         if (whole.length <= LONGEST_IN_ID) {
             return signed(whole);
         }
-        longRequests.put(request.key(), address, whole);
+        longRequests.put(request.key(), new LongRequest(address, clock.instant().plus(LIFETIME_IN_BROWSER), whole));
         return signed(Arrays.copyOf(whole, KEY_BYTES));
     }
 
@@ -142,7 +148,8 @@ public final class AuthorizationRequests {
             return Optional.empty();
         }
         byte[] signed = Arrays.copyOf(bytes, length);
-        Optional<byte[]> whole = length == KEY_BYTES ? longRequests.get(encode(signed)) : Optional.of(signed);
+        Optional<byte[]> whole =
+                length == KEY_BYTES ? longRequests.get(encode(signed)).map(LongRequest::bytes) : Optional.of(signed);
         return whole.map(AuthorizationRequests::read)
                 .filter(request -> clock.instant().isBefore(request.startedAt().plus(TokenLogins.LONGEST)));
     }

@@ -25,12 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the claims for the tokens of a log-in, when its first factor is accepted (protocol/05 section 6.5). */
-final class LoginClaims {
-    private final InstantSource clock;
-
-    LoginClaims(InstantSource clock) {
-        this.clock = clock;
-    }
+record LoginClaims(InstantSource clock) {
 
     OidcClaims of(
             AuthorizationRequest request,

@@ -3,13 +3,12 @@ package io.zitipekko.actors.controller.oidc.login;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent.Method;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.login.CertificateLogin;
-import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.TokenAnswer;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
-import io.zitipekko.actors.controller.login.password.PasswordHashing;
+import io.zitipekko.actors.controller.login.external.ExternalTokens;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
+import io.zitipekko.actors.controller.login.totp.TotpEnrollments;
 import io.zitipekko.actors.controller.session.LoginRequest;
 import io.zitipekko.actors.controller.session.token.TokenLogins;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -21,6 +20,7 @@ import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
+import io.zitipekko.transport.text.Cause;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * every controller. Thread-safe.
  */
 public final class Logins {
-    private static final int LONGEST_USERNAME = 100;
+
     private static final int SECRET_BYTES = 24;
 
     private final Model model;
@@ -101,18 +101,14 @@ public final class Logins {
     /** Takes a user name and password as the first factor. */
     public CompletionStage<LoginStep> byPassword(
             AuthorizationRequest request, String username, String password, Accompanied by) {
-        if (username.length() > LONGEST_USERNAME || password.length() > PasswordHashing.LONGEST) {
-            LoginCheck tooLong = new LoginCheck.Failed("username or password is too long");
-            return admit(request, tooLong, Method.PASSWORD, TokenLogins.PASSWORD, by);
-        }
         return passwords
                 .check(username, password)
                 .thenCompose(check -> admit(request, check, Method.PASSWORD, TokenLogins.PASSWORD, by))
                 .exceptionally(failure -> {
-                    if (BoundedWork.cause(failure) instanceof BoundedWork.Overloaded) {
+                    if (Cause.of(failure) instanceof BoundedWork.Overloaded) {
                         return new LoginStep.Busy();
                     }
-                    throw new CompletionException(BoundedWork.cause(failure));
+                    throw new CompletionException(Cause.of(failure));
                 });
     }
 
@@ -127,8 +123,7 @@ public final class Logins {
             AuthorizationRequest request, LoginCheck check, Method method, String factor, Accompanied by) {
         String remote = by.details().remoteAddress();
         if (!(check instanceof LoginCheck.Passed passed)) {
-            LoginCheck.Failed failed =
-                    check instanceof LoginCheck.Failed known ? known : new LoginCheck.Failed("unknown outcome");
+            LoginCheck.Failed failed = (LoginCheck.Failed) check;
             reports.failed(failed, method, remote);
             return CompletableFuture.completedFuture(
                     method == Method.EXTERNAL_TOKEN

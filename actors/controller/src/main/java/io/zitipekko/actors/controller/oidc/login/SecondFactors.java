@@ -1,10 +1,11 @@
 package io.zitipekko.actors.controller.oidc.login;
 
 import io.zitipekko.actors.controller.login.LoginReports;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
+import io.zitipekko.actors.controller.login.totp.TotpEnrollments;
 import io.zitipekko.actors.controller.session.token.TokenLogins;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Mfa;
@@ -16,7 +17,6 @@ import io.zitipekko.actors.token.oidc.OidcClaims;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -131,15 +131,9 @@ public final class SecondFactors {
     public CompletionStage<Boolean> remove(Identity identity, String code) {
         return passwords
                 .removeDuringLogin(identity.id(), code, author(identity))
-                .exceptionally(failure -> {
-                    Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure;
-                    if (cause instanceof ModelException refusal && refusal.kind() == ModelException.Kind.NOT_FOUND) {
-                        return false;
-                    }
-                    throw new CompletionException(cause);
-                });
+                .exceptionallyCompose(failure -> ModelException.is(failure, Kind.NOT_FOUND)
+                        ? CompletableFuture.completedFuture(false)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /**

@@ -153,7 +153,7 @@ public final class ArteryPeers {
     public void close() {
         handleNothing();
         handleMembershipWith(this::notStarted);
-        self.tell(RaftPeerActor.Stop.INSTANCE);
+        self.tell(new RaftPeerActor.Stop());
     }
 
     /** Asks a member. Fails with {@link IOException} when there is no answer, or with the reason of the member. */

@@ -31,9 +31,7 @@ public final class RaftPeerActor {
     public sealed interface Command {}
 
     /** Ends this actor. */
-    enum Stop implements Command {
-        INSTANCE
-    }
+    record Stop() implements Command {}
 
     private static void handle(Request request, Handler handler, Executor executor) {
         try {

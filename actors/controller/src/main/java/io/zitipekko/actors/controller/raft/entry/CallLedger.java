@@ -30,9 +30,7 @@ public final class CallLedger {
     synchronized void add(CallId call, long index) {
         indexes.put(call, index);
         if (indexes.size() > KEPT) {
-            var eldest = indexes.keySet().iterator();
-            eldest.next();
-            eldest.remove();
+            indexes.remove(indexes.keySet().iterator().next());
         }
     }
 

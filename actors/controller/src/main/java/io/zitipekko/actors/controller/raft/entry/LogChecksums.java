@@ -36,9 +36,7 @@ public final class LogChecksums {
         // Multiplying by an odd number loses nothing, so every earlier entry has an effect.
         set(new Mark(index, newest.checksum() * 0x9E3779B97F4A7C15L + entryChecksum));
         if (byIndex.size() > KEPT) {
-            var eldest = byIndex.keySet().iterator();
-            eldest.next();
-            eldest.remove();
+            byIndex.remove(byIndex.keySet().iterator().next());
         }
     }
 

@@ -64,10 +64,6 @@ public final class Replica {
         return checksums;
     }
 
-    long apply(LogEntry entry) {
-        return apply(entry, 0);
-    }
-
     /**
      * Applies an entry. Returns the new model index, or {@link #CONFLICT} when the entry does not follow the current
      * state and nothing changed.

@@ -93,27 +93,13 @@ public final class LogTail {
 
     /** Offset behind the record that begins at {@code at}, or -1 when the record is incomplete. */
     private static int endOfRecord(byte[] bytes, int at) {
-        long length = 0;
-        int position = at;
-        for (int shift = 0; ; shift += 7) {
-            if (position >= bytes.length || shift > 28) {
-                return -1;
-            }
-            byte part = bytes[position++];
-            length |= (long) (part & 0x7f) << shift;
-            if (part >= 0) {
-                break;
-            }
-        }
-        long end = position + length + CHECKSUM_BYTES;
-        if (end > bytes.length) {
+        int end = claimedEnd(bytes, at);
+        if (end < 0 || end > bytes.length) {
             return -1;
         }
         CRC32C checksum = new CRC32C();
-        checksum.update(bytes, at, (int) (position + length - at));
-        int stored = ByteBuffer.wrap(bytes, (int) (position + length), CHECKSUM_BYTES)
-                .getInt();
-        return (int) checksum.getValue() == stored ? (int) end : -1;
+        checksum.update(bytes, at, end - CHECKSUM_BYTES - at);
+        return (int) checksum.getValue() == ByteBuffer.wrap(bytes).getInt(end - CHECKSUM_BYTES) ? end : -1;
     }
 
     private static void removeTail(Path segment, byte[] bytes, int at) throws IOException {

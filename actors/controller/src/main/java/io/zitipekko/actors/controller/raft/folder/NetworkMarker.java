@@ -14,7 +14,7 @@ import java.util.UUID;
 /**
  * The file {@code network} of a data folder. It names the network, the node and the history that the folder belongs to.
  */
-final class NetworkMarker {
+public final class NetworkMarker {
     static final String FILE = "network";
 
     private static final String LOG = "network";
@@ -72,13 +72,13 @@ final class NetworkMarker {
         return marker;
     }
 
-    /** Whether the folder belongs to a controller that the others have removed. */
-    static boolean tellsRemoval(Path folder) {
+    /** Whether the folder belongs to a controller that the others have removed. It cannot start before the folder is empty. */
+    public static boolean wasRemoved(Path folder) {
         return valuesIn(folder).getProperty(REMOVED) != null;
     }
 
-    /** Whether another controller added the one with this folder, with a vote. */
-    static boolean tellsVote(Path folder) {
+    /** Whether another controller added the one with this folder, with a vote. It may not be a member yet. */
+    public static boolean joinedWithVote(Path folder) {
         return LogOrigin.JOINED.name().equals(valuesIn(folder).getProperty(ORIGIN));
     }
 
@@ -97,24 +97,27 @@ final class NetworkMarker {
         return Optional.ofNullable(values.getProperty(LOG)).map(UUID::fromString);
     }
 
-    /** Marks a new folder as that of the log {@code logId}. */
-    void begin(UUID logId, LogOrigin origin) {
+    /** Marks this new folder as that of the log {@code logId}. */
+    public void begin(UUID logId, LogOrigin origin) {
         values.setProperty(LOG, logId.toString());
         values.setProperty(ORIGIN, origin.name());
         save();
     }
 
-    LogOrigin origin() {
+    public LogOrigin origin() {
         return LogOrigin.valueOf(values.getProperty(ORIGIN, LogOrigin.BEGUN_HERE.name()));
     }
 
-    /** Whether the folder is a copy that no controller has used yet. */
-    boolean isBackup() {
+    /** Whether this folder is a backup that no controller has used yet. */
+    public boolean isBackup() {
         return values.getProperty(BACKUP) != null;
     }
 
-    /** Marks the copy {@code folder}. Does nothing when it has no marker. */
-    static void markBackup(Path folder) throws IOException {
+    /**
+     * Marks a copy of a data folder, because one of several controllers must not go on with it. Does nothing when it has
+     * no marker.
+     */
+    public static void markBackup(Path folder) throws IOException {
         Path file = folder.resolve(FILE);
         if (Files.exists(file)) {
             Properties values = new Properties();
@@ -125,25 +128,29 @@ final class NetworkMarker {
     }
 
     /** The copy is this controller's data from now on. */
-    void inUse() {
+    public void inUse() {
         if (values.remove(BACKUP) != null) {
             save();
         }
     }
 
-    /** Id of the last recovery of the network with a single controller; empty when there was none. */
-    String recovery() {
+    /**
+     * Id of the last time at which one controller went on alone; empty when there was none. Data from before may have changes
+     * that the network has lost.
+     */
+    public String recovery() {
         return values.getProperty(RECOVERY, "");
     }
 
-    void recovered(String id) {
+    public void recovered(String id) {
         if (!id.equals(recovery())) {
             values.setProperty(RECOVERY, id);
             save();
         }
     }
 
-    void removed() {
+    /** Remembers that the other controllers removed this one, so that it does not start again with its old log. */
+    public void removed() {
         values.setProperty(REMOVED, "true");
         save();
     }
@@ -154,19 +161,25 @@ final class NetworkMarker {
      *
      * @param highest the highest term in the log
      */
-    long newTerm(long highest) {
+    public long newTerm(long highest) {
         long term = Math.max(highest, Long.parseLong(values.getProperty(TERM, "0"))) + MORE_THAN_ELECTIONS;
         values.setProperty(TERM, Long.toString(term));
         save();
         return term;
     }
 
-    /** Empty when none is recorded yet. */
-    String timelineId() {
+    /** The recorded history; empty when none is recorded yet. */
+    public String timelineId() {
         return values.getProperty(TIMELINE, "");
     }
 
-    void confirmTimeline(String timelineId) {
+    /**
+     * Records the history that the log contains.
+     *
+     * @throws RaftLogException when the folder is marked with another history, which means that its parts do not
+     *     belong together
+     */
+    public void confirmTimeline(String timelineId) {
         confirm(TIMELINE, timelineId);
     }
 

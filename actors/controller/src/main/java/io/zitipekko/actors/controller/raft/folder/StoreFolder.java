@@ -56,16 +56,6 @@ public final class StoreFolder implements AutoCloseable {
         return Files.notExists(folder.resolve("raft"));
     }
 
-    /** Whether the folder belongs to a controller that the others have removed. It cannot start before the folder is empty. */
-    public static boolean wasRemoved(Path folder) {
-        return NetworkMarker.tellsRemoval(folder);
-    }
-
-    /** Whether another controller added the one with this folder, with a vote. */
-    public static boolean joinedWithVote(Path folder) {
-        return NetworkMarker.tellsVote(folder);
-    }
-
     /**
      * Creates the folder if it is missing and locks it.
      *
@@ -121,7 +111,7 @@ public final class StoreFolder implements AutoCloseable {
             throw new RaftLogException("data folder '" + folder + "' is not a folder: choose another path", e);
         } catch (IOException e) {
             throw new RaftLogException(
-                    "data folder '" + folder + "' cannot be created (" + describe(e)
+                    "data folder '" + folder + "' cannot be created (" + Explanation.of(e)
                             + "): check its permissions, or choose another path",
                     e);
         }
@@ -162,7 +152,7 @@ public final class StoreFolder implements AutoCloseable {
                         real);
             }
         } catch (IOException e) {
-            LOG.warn("cannot check the permissions of data folder {}: {}", real, describe(e));
+            LOG.warn("cannot check the permissions of data folder {}: {}", real, Explanation.of(e));
         }
     }
 
@@ -172,7 +162,7 @@ public final class StoreFolder implements AutoCloseable {
             lockFile = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException e) {
             throw new RaftLogException(
-                    "data folder '" + folder + "' cannot be written (" + describe(e)
+                    "data folder '" + folder + "' cannot be written (" + Explanation.of(e)
                             + "): give this user write access, or choose another path",
                     e);
         }
@@ -185,7 +175,7 @@ public final class StoreFolder implements AutoCloseable {
         } catch (IOException e) {
             closeQuietly(lockFile, e);
             throw new RaftLogException(
-                    "data folder '" + folder + "' cannot be used (" + describe(e)
+                    "data folder '" + folder + "' cannot be used (" + Explanation.of(e)
                             + "): check the disk, or choose another path",
                     e);
         }
@@ -212,10 +202,6 @@ public final class StoreFolder implements AutoCloseable {
         }
     }
 
-    private static String describe(IOException e) {
-        return Explanation.of(e);
-    }
-
     /** Folder of the Raft log. */
     public Path raftDir() {
         return folder.resolve("raft");
@@ -240,73 +226,12 @@ public final class StoreFolder implements AutoCloseable {
         return logId().orElseThrow(() -> new IllegalStateException("data folder '" + folder + "' has no Raft log"));
     }
 
-    /** Marks this new folder as that of the log {@code logId}. */
-    public void begin(UUID logId, LogOrigin origin) {
-        marker.begin(logId, origin);
-    }
-
-    public LogOrigin origin() {
-        return marker.origin();
-    }
-
-    /** Whether this folder is a backup that no controller has used yet. */
-    public boolean isBackup() {
-        return marker.isBackup();
-    }
-
-    /** Marks a copy of a data folder, because one of several controllers must not go on with it. */
-    public static void markBackup(Path copy) throws IOException {
-        NetworkMarker.markBackup(copy);
-    }
-
-    /** Takes the mark of a backup away. */
-    public void inUse() {
-        marker.inUse();
-    }
-
-    /**
-     * Id of the last time at which one controller went on alone; empty when there was none. Data from before may have changes
-     * that the network has lost.
-     */
-    public String recovery() {
-        return marker.recovery();
-    }
-
-    public void recovered(String id) {
-        marker.recovered(id);
-    }
-
-    /** Remembers that the other controllers removed this one, so that it does not start again with its old log. */
-    public void removed() {
-        marker.removed();
-    }
-
-    /**
-     * A term in which this node has never voted, whichever elections it took part in.
-     *
-     * @param highest the highest term in the log
-     */
-    public long newTerm(long highest) {
-        return marker.newTerm(highest);
-    }
-
     public Path path() {
         return folder;
     }
 
-    /** The recorded history; empty when none is recorded yet. */
-    public String timelineId() {
-        return marker.timelineId();
-    }
-
-    /**
-     * Records the history that the log contains.
-     *
-     * @throws RaftLogException when the folder is marked with another history, which means that its parts do not
-     *     belong together
-     */
-    public void confirmTimeline(String timelineId) {
-        marker.confirmTimeline(timelineId);
+    public NetworkMarker marker() {
+        return marker;
     }
 
     @Override
@@ -316,7 +241,7 @@ public final class StoreFolder implements AutoCloseable {
             lockFile.close();
         } catch (IOException e) {
             // The lock ends with the process at the latest. A user can do nothing about this failure.
-            throw new RaftLogException("data folder '" + folder + "' cannot be released: " + describe(e), e);
+            throw new RaftLogException("data folder '" + folder + "' cannot be released: " + Explanation.of(e), e);
         } finally {
             HELD.remove(held);
         }

@@ -37,8 +37,8 @@ public final class ControllersActor extends AbstractBehavior<ControllersActor.Co
 
     static Behavior<Command> create(MemberCluster cluster, Receivers receivers) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(Tick.INSTANCE, Duration.ZERO, BEAT);
-            timers.startTimerWithFixedDelay(Doubt.INSTANCE, DOUBT);
+            timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, BEAT);
+            timers.startTimerWithFixedDelay(new Doubt(), DOUBT);
             return new ControllersActor(context, cluster, receivers);
         }));
     }
@@ -96,17 +96,11 @@ public final class ControllersActor extends AbstractBehavior<ControllersActor.Co
     record Receiving(String type) implements Command {}
 
     /** Ends this actor. */
-    enum Stop implements Command {
-        INSTANCE
-    }
+    record Stop() implements Command {}
 
-    private enum Tick implements Command {
-        INSTANCE
-    }
+    private record Tick() implements Command {}
 
-    private enum Doubt implements Command {
-        INSTANCE
-    }
+    private record Doubt() implements Command {}
 
     /** @param refused whether nothing listens at the controller's address any more */
     private record Checked(OtherController other, long lastHeard, boolean refused) implements Command {}
@@ -133,12 +127,7 @@ public final class ControllersActor extends AbstractBehavior<ControllersActor.Co
             return this;
         }
         OtherController other = cluster.other(beat.from());
-        cluster.beatFrom(other);
-        cluster.moved(beat.from(), beat.address());
-        cluster.introduced(beat.others());
-        if (beat.unheard()) {
-            cluster.unheardBy(other);
-        }
+        cluster.beatFrom(other, beat);
         if (other.restarted(beat.run())) {
             cluster.ended(other);
         }

@@ -280,15 +280,11 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
         return others.containsKey(nodeId);
     }
 
-    void moved(String nodeId, String address) {
-        peers.told(nodeId, address);
-    }
-
     /**
      * Notes cluster addresses by node id, as the controllers themselves or third ones tell. So controllers find each other
      * that have moved one after the other. The beats of a controller count more.
      */
-    void introduced(Map<String, String> addresses) {
+    private void introduced(Map<String, String> addresses) {
         addresses.forEach((id, address) -> {
             OtherController other = others.get(id);
             if (other != null && !other.reachable()) {
@@ -316,14 +312,14 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
         reachability.tell(other.nodeId(), other::reached);
     }
 
-    /** Opens new connections to a controller that gets no data from this one. */
-    void unheardBy(OtherController other) {
-        silent.unheardBy(other.nodeId());
-    }
-
-    /** Notes a beat of a member. */
-    void beatFrom(OtherController other) {
+    /** Notes a beat of a member. Opens new connections to one that gets no data from this controller. */
+    void beatFrom(OtherController other, ControllersActor.Beat beat) {
         silent.beatFrom(other.nodeId());
+        peers.told(other.nodeId(), beat.address());
+        introduced(beat.others());
+        if (beat.unheard()) {
+            silent.unheardBy(other.nodeId());
+        }
     }
 
     /** Notes a beat of a controller, which need not be in this one's list of members. */
@@ -396,6 +392,6 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
     @Override
     public void close() {
         others.values().forEach(other -> send(other, new ControllersActor.Leaving(self)));
-        actor.tell(ControllersActor.Stop.INSTANCE);
+        actor.tell(new ControllersActor.Stop());
     }
 }

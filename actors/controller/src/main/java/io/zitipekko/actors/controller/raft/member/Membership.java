@@ -356,7 +356,7 @@ final class Membership {
         // The log gives a vote to a member at once. If that one cannot vote, the others may have no majority.
         CompletionStage<?> invited = present.isPresent()
                 ? reports(nodeId)
-                : invite(added).thenRun(() -> peers.told(nodeId, added.address()));
+                : invite(added, INVITATIONS).thenRun(() -> peers.told(nodeId, added.address()));
         return invited.thenCompose(answer -> replace(nodeId, Stream.of(added)))
                 .thenCompose(done -> {
                     long index = cluster.index(cluster.self());
@@ -383,28 +383,20 @@ final class Membership {
                 REPORTS);
     }
 
-    private CompletionStage<byte[]> invite(Member added) {
-        return invite(added, INVITATIONS);
-    }
-
     /** Repeats an invitation without an answer, because a controller that has just started may not hear the first one. */
     private CompletionStage<byte[]> invite(Member added, int attempts) {
         Invitation invitation = new Invitation(
                 joining.logId(), added.nodeId(), added.voter(), model.view().timelineId(), joining.recovery());
         return peers.askNewRun(added.address(), RaftOperation.INVITE, CompactForm.write(invitation))
-                .<CompletionStage<byte[]>>handle((answer, fault) -> {
-                    if (fault == null) {
-                        return CompletableFuture.completedFuture(answer);
-                    }
+                .exceptionallyCompose(fault -> {
                     if (attempts > 1 && Cause.of(fault) instanceof TimeoutException) {
                         return invite(added, attempts - 1);
                     }
-                    return Membership.<byte[]>refuse(
+                    return refuse(
                             ModelException.Kind.INVALID,
                             "controller '" + added.nodeId() + "' at " + added.address() + " cannot join: "
                                     + Explanation.of(Cause.of(fault)));
-                })
-                .thenCompose(stage -> stage);
+                });
     }
 
     private CompletionStage<Void> removeHere(Change change) {

@@ -65,7 +65,7 @@ final class PartialSnapshots {
 
     /** The folders of old snapshots that have made room for a new one. Their names end with the time. */
     private List<Path> replaced() throws IOException {
-        return files(log).stream()
+        return StoredLog.files(log).stream()
                 .filter(file -> file.getFileName().toString().startsWith("sm.tmp"))
                 .toList();
     }
@@ -75,12 +75,12 @@ final class PartialSnapshots {
         for (Path folder : replaced()) {
             delete(folder);
         }
-        for (Path file : files(snapshots)) {
+        for (Path file : StoredLog.files(snapshots)) {
             if (file.getFileName().toString().matches("snapshot\\..*\\.(new|unfinished|tmp)")) {
                 delete(file);
             }
         }
-        for (Path attempt : files(arriving)) {
+        for (Path attempt : StoredLog.files(arriving)) {
             delete(attempt);
         }
     }
@@ -109,7 +109,7 @@ final class PartialSnapshots {
 
     /** Deletes the rests of attempts that failed some time ago. */
     void deleteGivenUp(Instant now) throws IOException {
-        for (Path attempt : files(arriving)) {
+        for (Path attempt : StoredLog.files(arriving)) {
             if (newest(attempt).filter(at -> at.isBefore(now.minus(GIVEN_UP))).isPresent()) {
                 delete(attempt);
             }
@@ -134,15 +134,6 @@ final class PartialSnapshots {
             }
         }
         return newest;
-    }
-
-    private static List<Path> files(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.toList();
-        }
     }
 
     private static void delete(Path file) throws IOException {

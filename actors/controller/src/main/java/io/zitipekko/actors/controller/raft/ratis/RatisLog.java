@@ -129,7 +129,8 @@ public final class RatisLog implements ReplicatedLog {
             }
             server = RaftServer.newBuilder()
                     .setServerId(RaftPeerId.valueOf(settings.nodeId()))
-                    .setGroup(RaftGroup.valueOf(groupId, firstMembers(settings, folder.origin())))
+                    .setGroup(RaftGroup.valueOf(
+                            groupId, firstMembers(settings, folder.marker().origin())))
                     .setStateMachineRegistry(group -> stateMachine)
                     .setProperties(RatisProperties.of(settings, folder.raftDir()))
                     .setParameters(ArteryRpcType.parameters(peers, notifier))
@@ -184,7 +185,7 @@ public final class RatisLog implements ReplicatedLog {
         if (!members.isDamaged()) {
             return;
         }
-        if (folder.origin() == LogOrigin.BEGUN_HERE
+        if (folder.marker().origin() == LogOrigin.BEGUN_HERE
                 && !settings.alone()
                 && StoredLog.read(folder.segments()).members().isEmpty()) {
             throw new RaftLogException("the cluster membership in '" + folder.path()

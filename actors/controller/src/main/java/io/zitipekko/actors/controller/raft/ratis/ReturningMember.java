@@ -38,7 +38,7 @@ final class ReturningMember {
         if (others.isEmpty()) {
             return;
         }
-        if (folder.isBackup()) {
+        if (folder.marker().isBackup()) {
             throw old(folder, "is a backup");
         }
         long heard = LastHeard.ask(peers, others, settings.nodeId());

@@ -36,8 +36,8 @@ public final class SoleMember {
             StoredLog log = StoredLog.read(folder.segments());
             members.write(0, newest(log, members) + 1, alone(self));
             new PartialSnapshots(folder.log()).deleteReplaced(log);
-            folder.recovered(UUID.randomUUID().toString());
-            folder.inUse();
+            folder.marker().recovered(UUID.randomUUID().toString());
+            folder.marker().inUse();
         } catch (IOException e) {
             throw new RaftLogException(
                     "the Raft log in '" + dataDir + "' cannot be modified: " + Explanation.of(e)

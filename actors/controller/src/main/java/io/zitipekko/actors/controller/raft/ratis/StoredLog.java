@@ -111,7 +111,7 @@ record StoredLog(
         return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile());
     }
 
-    private static List<Path> files(Path folder) throws IOException {
+    static List<Path> files(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
@@ -55,15 +54,10 @@ public final class StoredModel {
     }
 
     private static Path segments(Path dataDir) throws IOException {
-        Path raft = dataDir.resolve("raft");
-        List<Path> logs = List.of();
-        if (Files.isDirectory(raft)) {
-            try (Stream<Path> folders = Files.list(raft)) {
-                logs = folders.map(folder -> folder.resolve("current"))
-                        .filter(Files::isDirectory)
-                        .toList();
-            }
-        }
+        List<Path> logs = StoredLog.files(dataDir.resolve("raft")).stream()
+                .map(folder -> folder.resolve("current"))
+                .filter(Files::isDirectory)
+                .toList();
         if (logs.size() != 1) {
             throw new RaftLogException("'" + dataDir + "' is not a controller's data folder: it has " + logs.size()
                     + " Raft logs (expected: 1)");

@@ -31,7 +31,7 @@ final class VoteFile {
         if (!Files.exists(file) || isWhole(Files.readString(file, StandardCharsets.ISO_8859_1))) {
             return;
         }
-        long term = folder.newTerm(StoredLog.read(folder.segments()).term());
+        long term = folder.marker().newTerm(StoredLog.read(folder.segments()).term());
         DurableFile.replace(file, (TERM + "=" + term + "\n" + VOTE + "=\n").getBytes(StandardCharsets.ISO_8859_1));
         LOG.warn(
                 "'{}' was corrupt, for example after an election on a full disk: this controller rejoins"

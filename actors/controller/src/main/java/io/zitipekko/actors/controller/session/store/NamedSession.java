@@ -1,14 +1,13 @@
 package io.zitipekko.actors.controller.session.store;
 
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
+import io.zitipekko.actors.controller.session.token.TokenSessions;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Session;
-import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Orphans;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.token.ServiceSessionClaims;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -34,13 +33,7 @@ final class NamedSession {
     }
 
     private static Optional<Session> signed(ModelView view, ServiceSessionClaims claims) {
-        TokenAccess right = new TokenAccess(
-                List.of(claims.sessionId().value()),
-                claims.apiSessionId(),
-                claims.identityId(),
-                List.of(),
-                claims.issuedAt());
-        return claims.legacy() || !right.stands(view)
+        return claims.legacy() || !TokenSessions.right(claims).stands(view)
                 ? Optional.empty()
                 : Optional.of(new Session(
                         claims.sessionId(),

@@ -32,28 +32,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Decides by tokens, stored sessions and the newest policies, so that a lost right takes effect at once. */
-public final class PolicyDialAuthorizer implements DialAuthorizer {
-    private final Model model;
-    private final ApiSessions apiSessions;
-    private final TokenSessions tokenSessions;
-    private final SessionArrivals arrivals;
-    private final ServiceSessionTokens tokens;
-    private final InstantSource clock;
-
-    public PolicyDialAuthorizer(
-            Model model,
-            ApiSessions apiSessions,
-            TokenSessions tokenSessions,
-            SessionArrivals arrivals,
-            ServiceSessionTokens tokens,
-            InstantSource clock) {
-        this.model = model;
-        this.apiSessions = apiSessions;
-        this.tokenSessions = tokenSessions;
-        this.arrivals = arrivals;
-        this.tokens = tokens;
-        this.clock = clock;
-    }
+public record PolicyDialAuthorizer(
+        Model model,
+        ApiSessions apiSessions,
+        TokenSessions tokenSessions,
+        SessionArrivals arrivals,
+        ServiceSessionTokens tokens,
+        InstantSource clock)
+        implements DialAuthorizer {
 
     @Override
     public DialDecision decide(String apiSessionToken, String serviceSessionToken, PolicyType type, RouterId router) {

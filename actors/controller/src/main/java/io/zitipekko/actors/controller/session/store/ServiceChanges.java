@@ -250,7 +250,7 @@ public final class ServiceChanges {
         }
         Instant now = clock.instant();
         SortedMap<String, DeviceState> devices = new TreeMap<>();
-        view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.value()).stream()
+        view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity).stream()
                 .limit(PostureAnswers.MAX_DEVICES)
                 .forEach(session -> devices.put(session.id().value(), PostureAccess.device(view, session.id())));
         reported.apply(identity).stream()

@@ -8,11 +8,10 @@ import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.controller.login.CertificateLogin;
-import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
-import io.zitipekko.actors.controller.login.password.PasswordHashing;
+import io.zitipekko.actors.controller.login.external.ExternalTokens;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
@@ -24,11 +23,11 @@ import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.ApiSessionBuilder;
-import io.zitipekko.actors.model.entity.ApiSessionCertificate;
 import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.ApiSessionCertificateId;
@@ -38,10 +37,8 @@ import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.transport.identity.Fingerprint;
-import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.text.Cause;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -59,41 +56,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Legacy API sessions in the model. The actor of each one keeps its activity and expires it. */
-public final class StoredApiSessions implements ApiSessions {
+public record StoredApiSessions(
+        Model model,
+        Duration timeout,
+        CertificateLogin certificates,
+        PasswordLogin passwords,
+        ExternalTokens externalTokens,
+        LiveIdentities identities,
+        LoginReports reports,
+        TimeOrderedIds ids,
+        InstantSource clock)
+        implements ApiSessions {
     private static final Logger LOG = LoggerFactory.getLogger(StoredApiSessions.class);
     private static final int LONGEST_TOKEN = 256;
-    private static final int LONGEST_USERNAME = 100;
-
-    private final Model model;
-    private final Duration timeout;
-    private final CertificateLogin certificates;
-    private final PasswordLogin passwords;
-    private final ExternalTokens externalTokens;
-    private final LiveIdentities identities;
-    private final LoginReports reports;
-    private final TimeOrderedIds ids;
-    private final InstantSource clock;
-
-    public StoredApiSessions(
-            Model model,
-            Duration timeout,
-            CertificateLogin certificates,
-            PasswordLogin passwords,
-            ExternalTokens externalTokens,
-            LiveIdentities identities,
-            LoginReports reports,
-            TimeOrderedIds ids,
-            InstantSource clock) {
-        this.model = model;
-        this.timeout = timeout;
-        this.certificates = certificates;
-        this.passwords = passwords;
-        this.externalTokens = externalTokens;
-        this.identities = identities;
-        this.reports = reports;
-        this.ids = ids;
-        this.clock = clock;
-    }
 
     @Override
     public CompletionStage<AuthenticationResult> authenticateByCertificate(
@@ -104,10 +79,6 @@ public final class StoredApiSessions implements ApiSessions {
     @Override
     public CompletionStage<AuthenticationResult> authenticateByPassword(
             String username, String password, LoginRequest request) {
-        if (username.length() > LONGEST_USERNAME || password.length() > PasswordHashing.LONGEST) {
-            LoginCheck tooLong = new LoginCheck.Failed("username or password is too long");
-            return admit(tooLong, Method.PASSWORD, request);
-        }
         return passwords
                 .check(username, password)
                 .thenCompose(check -> admit(check, Method.PASSWORD, request))
@@ -134,8 +105,7 @@ public final class StoredApiSessions implements ApiSessions {
                 return result;
             });
         }
-        LoginCheck.Failed failed =
-                check instanceof LoginCheck.Failed known ? known : new LoginCheck.Failed("unknown outcome");
+        LoginCheck.Failed failed = (LoginCheck.Failed) check;
         reports.failed(failed, method, request.remoteAddress());
         return CompletableFuture.completedFuture(new AuthenticationResult.Refused(
                 failed.reason(), method == Method.EXTERNAL_TOKEN ? failed.token() : null));
@@ -164,8 +134,9 @@ public final class StoredApiSessions implements ApiSessions {
         List<Change> changes = new ArrayList<>();
         changes.add(new Change.Put<>(TYPE, session, null));
         passed.leaf()
-                .ifPresent(leaf -> changes.add(
-                        new Change.Put<>(ApiSessionCertificates.TYPE, certificateOf(id, leaf, meta), null)));
+                .map(leaf -> SessionCertificates.describe(new ApiSessionCertificateId(ids.next()), meta, id, leaf))
+                .ifPresent(
+                        certificate -> changes.add(new Change.Put<>(ApiSessionCertificates.TYPE, certificate, null)));
         if (passed.leaf().isEmpty() || passed.claimed().isPresent()) {
             return store(identity, session, changes, request, true);
         }
@@ -190,40 +161,20 @@ public final class StoredApiSessions implements ApiSessions {
         }
         Proposal.Author author = new Proposal.Author("identity", identity.id().value(), identity.name());
         return model.propose(new Proposal(changes, author))
-                .handle((commit, failure) -> {
-                    if (failure == null) {
-                        return CompletableFuture.<AuthenticationResult>completedFuture(
-                                new AuthenticationResult.Authenticated(described(commit.after(), session, informed)));
+                .<AuthenticationResult>thenApply(
+                        commit -> new AuthenticationResult.Authenticated(described(commit.after(), session, informed)))
+                .exceptionallyCompose(failure -> {
+                    if (newInfo && ModelException.is(failure, Kind.CONFLICT)) {
+                        return store(identity, session, login, request, false);
                     }
-                    Throwable cause = Cause.of(failure);
-                    if (newInfo
-                            && cause instanceof ModelException refusal
-                            && refusal.kind() == ModelException.Kind.CONFLICT) {
-                        return store(identity, session, login, request, false).toCompletableFuture();
+                    if (!ModelException.is(failure, Kind.REFERENCE_NOT_FOUND)) {
+                        return CompletableFuture.failedFuture(failure);
                     }
-                    if (cause instanceof ModelException refusal
-                            && refusal.kind() == ModelException.Kind.REFERENCE_NOT_FOUND) {
-                        // The identity or its credential lost the permission to log in while the session was being
-                        // stored.
-                        LOG.debug("login from {} refused: {}", request.remoteAddress(), refusal.getMessage());
-                        return CompletableFuture.<AuthenticationResult>completedFuture(
-                                new AuthenticationResult.Refused(String.valueOf(refusal.getMessage())));
-                    }
-                    return CompletableFuture.<AuthenticationResult>failedFuture(cause);
-                })
-                .thenCompose(stage -> stage);
-    }
-
-    private ApiSessionCertificate certificateOf(ApiSessionId session, X509Certificate leaf, Meta meta) {
-        return new ApiSessionCertificate(
-                new ApiSessionCertificateId(ids.next()),
-                meta,
-                session,
-                leaf.getSubjectX500Principal().getName(),
-                Fingerprint.of(leaf),
-                leaf.getNotBefore().toInstant(),
-                leaf.getNotAfter().toInstant(),
-                Pem.write(leaf));
+                    // The identity or its credential lost the permission to log in while the session was being stored.
+                    String reason = String.valueOf(Cause.of(failure).getMessage());
+                    LOG.debug("login from {} refused: {}", request.remoteAddress(), reason);
+                    return CompletableFuture.completedFuture(new AuthenticationResult.Refused(reason));
+                });
     }
 
     @Override
@@ -258,7 +209,7 @@ public final class StoredApiSessions implements ApiSessions {
     private AuthenticatedSession described(ModelView view, ApiSession session, Identity identity) {
         Instant lastUsed = identities.snapshots().lastUsed(session);
         List<AuthQuery> queries = AuthQuery.outstanding(view, identity, session.totpAt() != null, Set.of());
-        return new AuthenticatedSession(session, identity, lastUsed, timeout, queries);
+        return new AuthenticatedSession(session, identity, lastUsed, timeout, queries, Optional.empty());
     }
 
     @Override
@@ -281,14 +232,9 @@ public final class StoredApiSessions implements ApiSessions {
             return CompletableFuture.completedFuture(null);
         }
         return model.propose(new Proposal(List.of(new Change.Delete(TYPE, id)), author))
-                .handle((commit, failure) -> {
-                    Throwable cause = failure == null ? null : Cause.of(failure);
-                    if (cause == null
-                            || cause instanceof ModelException refusal
-                                    && refusal.kind() == ModelException.Kind.NOT_FOUND) {
-                        return null;
-                    }
-                    throw new CompletionException(cause);
-                });
+                .thenAccept(commit -> {})
+                .exceptionallyCompose(failure -> ModelException.is(failure, Kind.NOT_FOUND)
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.failedFuture(failure));
     }
 }

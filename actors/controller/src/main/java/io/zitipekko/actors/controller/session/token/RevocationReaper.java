@@ -172,7 +172,7 @@ public final class RevocationReaper extends AbstractBehavior<RevocationReaper.Co
 
     private void weaken(ModelView view, AuthPolicy policy, Revocation revocation) {
         Instant until = revocation.issuedBefore() == null ? revocation.meta().createdAt() : revocation.issuedBefore();
-        view.findAll(Identities.TYPE, Identities.BY_AUTH_POLICY, policy.id().value())
+        view.findAll(Identities.TYPE, Identities.BY_AUTH_POLICY, policy.id())
                 .forEach(identity ->
                         weakened.merge(identity.id(), until, (one, other) -> one.isAfter(other) ? one : other));
     }

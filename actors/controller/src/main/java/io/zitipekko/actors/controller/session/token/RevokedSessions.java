@@ -51,12 +51,7 @@ final class RevokedSessions {
                 .orElse(null);
         return required == null
                 ? List.of()
-                : view
-                        .findAll(
-                                Sessions.TYPE,
-                                Sessions.BY_IDENTITY,
-                                identity.id().value())
-                        .stream()
+                : view.findAll(Sessions.TYPE, Sessions.BY_IDENTITY, identity.id()).stream()
                         .filter(session -> !session.meta().createdAt().isAfter(until))
                         .limit(most)
                         .<Change>map(session -> new Change.Delete(Sessions.TYPE, session.id()))
@@ -64,8 +59,6 @@ final class RevokedSessions {
     }
 
     private static Stream<Identity> identities(ModelView view, AuthPolicy policy) {
-        return view
-                .findAll(Identities.TYPE, Identities.BY_AUTH_POLICY, policy.id().value())
-                .stream();
+        return view.findAll(Identities.TYPE, Identities.BY_AUTH_POLICY, policy.id()).stream();
     }
 }

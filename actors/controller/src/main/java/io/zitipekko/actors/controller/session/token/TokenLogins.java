@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.session.token;
 
+import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.login.AuthQuery;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.AuthPolicy;
@@ -13,7 +14,6 @@ import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
-import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import java.time.Duration;
@@ -137,11 +137,8 @@ public final class TokenLogins {
      * one-time password of a removed app no longer counts.
      */
     public static OidcClaims current(ModelView view, OidcClaims former) {
-        boolean expiredCertificates = former.loginFingerprint() != null
-                && view.get(Identities.TYPE, former.identityId())
-                        .flatMap(identity -> view.get(AuthPolicies.TYPE, identity.authPolicyId()))
-                        .filter(AuthPolicy::certAllowExpired)
-                        .isPresent();
+        boolean expiredCertificates =
+                former.loginFingerprint() != null && SessionDeadlines.expiredAdmitted(view, former.identityId());
         OidcClaims claims = former.withExpiredCertificates(expiredCertificates);
         return !claims.methods().contains(TOTP) || givenTotp(view, claims)
                 ? claims

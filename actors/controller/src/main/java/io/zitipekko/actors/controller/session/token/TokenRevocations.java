@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.session.token;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Revocation;
@@ -16,7 +17,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -70,10 +70,9 @@ public final class TokenRevocations {
     private CompletionStage<Revocation> end(
             Revocation.Type type, String id, IdentityId identity, Proposal.Author author) {
         // Those with a time belong to refreshed log-ins, which ReplacedToken limits.
-        List<Revocation> former =
-                model.view().findAll(Revocations.TYPE, Revocations.BY_IDENTITY, identity.value()).stream()
-                        .filter(revocation -> revocation.issuedBefore() == null)
-                        .toList();
+        List<Revocation> former = model.view().findAll(Revocations.TYPE, Revocations.BY_IDENTITY, identity).stream()
+                .filter(revocation -> revocation.issuedBefore() == null)
+                .toList();
         if (former.size() < MOST_OF_ONE) {
             return put(revocation(type, id, Map.of(), identity), author, TRIES);
         }
@@ -107,7 +106,7 @@ public final class TokenRevocations {
         Revocation before = model.view().get(Revocations.TYPE, revocation.id()).orElse(null);
         if (before != null && before.type() != revocation.type()) {
             return CompletableFuture.failedFuture(new ModelException(
-                    ModelException.Kind.INVALID,
+                    Kind.INVALID,
                     "'" + revocation.id() + "' is already revoked as " + before.type() + " (expected: "
                             + revocation.type() + ")",
                     "type",
@@ -118,24 +117,11 @@ public final class TokenRevocations {
                 : revocation.including(
                         before.expiresAt() == null ? before.withExpiresAt(revocation.expiresAt()) : before);
         return model.propose(new Proposal(List.of(new Change.Put<>(Revocations.TYPE, joined, before)), author))
-                .handle((commit, failure) -> {
-                    if (failure == null) {
-                        return CompletableFuture.completedFuture(joined);
-                    }
-                    Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure;
-                    // Another caller revoked the same id, or the earlier revocation has just expired.
-                    return tries > 1 && cause instanceof ModelException refusal && isOvertaken(refusal.kind())
-                            ? put(revocation, author, tries - 1).toCompletableFuture()
-                            : CompletableFuture.<Revocation>failedFuture(cause);
-                })
-                .thenCompose(stage -> stage);
-    }
-
-    private static boolean isOvertaken(ModelException.Kind kind) {
-        return kind == ModelException.Kind.CONFLICT
-                || kind == ModelException.Kind.NOT_UNIQUE
-                || kind == ModelException.Kind.NOT_FOUND;
+                .thenApply(commit -> joined)
+                // Another caller revoked the same id, or the earlier revocation has just expired.
+                .exceptionallyCompose(failure ->
+                        tries > 1 && ModelException.is(failure, Kind.CONFLICT, Kind.NOT_UNIQUE, Kind.NOT_FOUND)
+                                ? put(revocation, author, tries - 1)
+                                : CompletableFuture.failedFuture(failure));
     }
 }

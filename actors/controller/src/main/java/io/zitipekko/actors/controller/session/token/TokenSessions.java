@@ -16,6 +16,7 @@ import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.InvalidTokenException.Reason;
+import io.zitipekko.actors.token.ServiceSessionClaims;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcTokens;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
@@ -140,5 +141,11 @@ public final class TokenSessions {
                 claims.identityId(),
                 credentials,
                 claims.authTime());
+    }
+
+    /** The conditions for the validity of a service session that is signed but not stored. */
+    public static TokenAccess right(ServiceSessionClaims claims) {
+        List<String> ids = List.of(claims.sessionId().value());
+        return new TokenAccess(ids, claims.apiSessionId(), claims.identityId(), List.of(), claims.issuedAt());
     }
 }

@@ -73,11 +73,28 @@ class EventOutputTest {
     }
 
     private static EventSubscription all(String type) {
-        return new EventSubscription(type, Set.of());
+        return new EventSubscription(
+                type,
+                Set.of(),
+                EventSubscription.USAGE_BY_DIRECTION,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                EventSubscription.DEFAULT_INTERVAL);
     }
 
     private static EntityChangeEvent changed(Entity before, Entity after) {
-        return new EntityChangeEvent(NOW, "updated", "identities", "i1", 7, ADMIN, before, after);
+        return new EntityChangeEvent(
+                NOW,
+                "updated",
+                "identities",
+                "i1",
+                7,
+                ADMIN,
+                before,
+                after,
+                Set.of("identities"),
+                new EntityChangeEvent.Origin("", true));
     }
 
     private static List<JsonNode> lines(Path file) throws IOException {
@@ -93,7 +110,7 @@ class EventOutputTest {
         EventJson json = new EventJson("ctrl1");
         Session session = Samples.session("s1", "as1", "i1", "service");
 
-        assertThat(json.line(new SessionEvent(NOW, "created", session), "session"))
+        assertThat(json.line(new SessionEvent(NOW, "created", session, true), "session"))
                 .asString(StandardCharsets.UTF_8)
                 .contains("\"provider\":\"legacy\"");
         assertThat(json.line(new SessionEvent(NOW, "created", session, false), "session"))
@@ -142,7 +159,9 @@ class EventOutputTest {
                     8,
                     ADMIN,
                     router,
-                    router.with().cost(7).build()));
+                    router.with().cost(7).build(),
+                    Set.of("edge-routers"),
+                    new EntityChangeEvent.Origin("", true)));
             bus.publish(committed("edge-routers"));
         }
 
@@ -209,12 +228,19 @@ class EventOutputTest {
     }
 
     private static EventSubscription changesOf(String kind) {
-        return new EventSubscription("entityChange", Set.of(kind));
+        return new EventSubscription(
+                "entityChange",
+                Set.of(kind),
+                EventSubscription.USAGE_BY_DIRECTION,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                EventSubscription.DEFAULT_INTERVAL);
     }
 
     private static EntityChangeEvent committed(String kind) {
         return new EntityChangeEvent(
-                NOW, "committed", "", "", 7, ADMIN, null, null, Set.of(kind), EntityChangeEvent.Origin.LEADER);
+                NOW, "committed", "", "", 7, ADMIN, null, null, Set.of(kind), new EntityChangeEvent.Origin("", true));
     }
 
     @Test
@@ -224,7 +250,14 @@ class EventOutputTest {
                 file,
                 1 << 20,
                 0,
-                new EventSubscription("edge.authentications", Set.of("fail")),
+                new EventSubscription(
+                        "edge.authentications",
+                        Set.of("fail"),
+                        EventSubscription.USAGE_BY_DIRECTION,
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        EventSubscription.DEFAULT_INTERVAL),
                 all("accessRefused"))) {
             bus.publish(new AuthenticationEvent(
                     NOW, true, AuthenticationEvent.Method.PASSWORD, null, null, null, "127.0.0.1", "", false));
@@ -269,7 +302,17 @@ class EventOutputTest {
                         identity("i1", "a"))
                 .map(entity -> new String(
                         json.line(
-                                new EntityChangeEvent(NOW, "created", "x", "x", 1, ADMIN, null, entity),
+                                new EntityChangeEvent(
+                                        NOW,
+                                        "created",
+                                        "x",
+                                        "x",
+                                        1,
+                                        ADMIN,
+                                        null,
+                                        entity,
+                                        Set.of("x"),
+                                        new EntityChangeEvent.Origin("", true)),
                                 "entityChange"),
                         StandardCharsets.UTF_8))
                 .reduce("", String::concat);

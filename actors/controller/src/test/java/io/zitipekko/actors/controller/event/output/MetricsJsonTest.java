@@ -47,7 +47,16 @@ final class MetricsJsonTest {
 
     @Test
     void aReportBecomesOneEventForEachMeasurement() {
-        assertThat(lines(metrics(false), new EventSubscription("metrics", Set.of())))
+        assertThat(lines(
+                        metrics(false),
+                        new EventSubscription(
+                                "metrics",
+                                Set.of(),
+                                EventSubscription.USAGE_BY_DIRECTION,
+                                Optional.empty(),
+                                Optional.empty(),
+                                false,
+                                EventSubscription.DEFAULT_INTERVAL)))
                 .containsExactly(
                         "{\"namespace\":\"metrics\"," + BEGIN
                                 + "\"metric_type\":\"meter\",\"source_id\":\"r1\",\"source_entity_id\":\"l1\",\"version\":3,"
@@ -68,12 +77,25 @@ final class MetricsJsonTest {
 
     private static EventSubscription filtered(String source, String metric) {
         return new EventSubscription(
-                "metrics", Set.of(), 2, Optional.of(Pattern.compile(source)), Optional.of(Pattern.compile(metric)));
+                "metrics",
+                Set.of(),
+                2,
+                Optional.of(Pattern.compile(source)),
+                Optional.of(Pattern.compile(metric)),
+                false,
+                EventSubscription.DEFAULT_INTERVAL);
     }
 
     @Test
     void onlyOneControllerWritesAReport() {
-        EventSubscription wanted = new EventSubscription("metrics", Set.of());
+        EventSubscription wanted = new EventSubscription(
+                "metrics",
+                Set.of(),
+                EventSubscription.USAGE_BY_DIRECTION,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                EventSubscription.DEFAULT_INTERVAL);
 
         assertThat(wanted.wants(metrics(false))).isTrue();
         assertThat(wanted.wants(metrics(true))).isFalse();
@@ -91,7 +113,16 @@ final class MetricsJsonTest {
     void usageHasAnEventForEachDirectionUnderItsFormerNameToo() {
         String end = ",\"interval_start_utc\":1798044740,\"interval_length\":60,\"tags\":{\"clientId\":\"alice\"}}";
 
-        assertThat(lines(USAGE, new EventSubscription("fabric.usage", Set.of())))
+        assertThat(lines(
+                        USAGE,
+                        new EventSubscription(
+                                "fabric.usage",
+                                Set.of(),
+                                EventSubscription.USAGE_BY_DIRECTION,
+                                Optional.empty(),
+                                Optional.empty(),
+                                false,
+                                EventSubscription.DEFAULT_INTERVAL)))
                 .containsExactly(
                         "{\"namespace\":\"fabric.usage\"," + BEGIN
                                 + "\"version\":2,\"event_type\":\"usage.egress.tx\",\"source_id\":\"r1\",\"circuit_id\":\"c1\","
@@ -103,8 +134,14 @@ final class MetricsJsonTest {
 
     @Test
     void usageOfVersionThreeHasOneEventForTheCircuit() {
-        EventSubscription wanted =
-                new EventSubscription("usage", Set.of("ingress.rx"), 3, Optional.empty(), Optional.empty());
+        EventSubscription wanted = new EventSubscription(
+                "usage",
+                Set.of("ingress.rx"),
+                3,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                EventSubscription.DEFAULT_INTERVAL);
 
         assertThat(wanted.wants(USAGE)).isTrue();
         assertThat(lines(USAGE, wanted))

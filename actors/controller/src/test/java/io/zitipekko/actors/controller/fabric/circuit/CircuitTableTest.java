@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.path.Path;
+import io.zitipekko.actors.controller.status.CircuitSockets;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.Samples;
@@ -38,7 +39,8 @@ class CircuitTableTest {
                     "",
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.empty()));
+                    Optional.empty()),
+            0);
 
     private static CircuitStatus on(LinkId link) {
         return new CircuitStatus(
@@ -50,7 +52,8 @@ class CircuitTableTest {
                 List.of(link),
                 Instant.EPOCH,
                 Instant.EPOCH,
-                Map.of());
+                Map.of(),
+                CircuitSockets.UNKNOWN);
     }
 
     private static RoutePlan plan(LinkId link) {

@@ -61,22 +61,23 @@ class TerminatorDirectoryTest {
     @Timeout(20)
     void oneHostWithVeryManyInstancesDoesNotDelayOthers() {
         for (int i = 0; i < SoftTerminators.MAX_PER_HOST; i++) {
-            assertThat(soft.announce(terminator("t" + i, "i" + i, "host"))).isEqualTo(Announcement.CREATED);
+            assertThat(soft.announce(terminator("t" + i, "i" + i, "host"), null))
+                    .isEqualTo(Announcement.CREATED);
         }
-        assertThat(soft.announce(terminator("more", "more", "host"))).isEqualTo(Announcement.TOO_MANY_OF_HOST);
-        assertThat(soft.announce(terminator("t5", "i5", "host"))).isEqualTo(Announcement.UPDATED);
-        assertThat(soft.announce(terminator("mine", "mine", "other"))).isEqualTo(Announcement.CREATED);
+        assertThat(soft.announce(terminator("more", "more", "host"), null)).isEqualTo(Announcement.TOO_MANY_OF_HOST);
+        assertThat(soft.announce(terminator("t5", "i5", "host"), null)).isEqualTo(Announcement.UPDATED);
+        assertThat(soft.announce(terminator("mine", "mine", "other"), null)).isEqualTo(Announcement.CREATED);
 
-        assertThat(soft.announce(terminator("x", "i5", "other"))).isEqualTo(Announcement.INSTANCE_TAKEN);
+        assertThat(soft.announce(terminator("x", "i5", "other"), null)).isEqualTo(Announcement.INSTANCE_TAKEN);
         assertThat(directory.ofInstance(SERVICE, "i5")).hasSize(1);
     }
 
     @Test
     void theTunnelersOfSeveralRoutersHostOneInstance() {
-        assertThat(soft.announce(tunneled("t1", "pay", "r1"))).isEqualTo(Announcement.CREATED);
-        assertThat(soft.announce(tunneled("t2", "pay", "r2"))).isEqualTo(Announcement.CREATED);
+        assertThat(soft.announce(tunneled("t1", "pay", "r1"), null)).isEqualTo(Announcement.CREATED);
+        assertThat(soft.announce(tunneled("t2", "pay", "r2"), null)).isEqualTo(Announcement.CREATED);
 
-        assertThat(soft.announce(terminator("t3", "pay", "sdk"))).isEqualTo(Announcement.INSTANCE_TAKEN);
+        assertThat(soft.announce(terminator("t3", "pay", "sdk"), null)).isEqualTo(Announcement.INSTANCE_TAKEN);
         assertThat(directory.ofInstance(SERVICE, "pay")).hasSize(2);
     }
 
@@ -96,8 +97,8 @@ class TerminatorDirectoryTest {
 
     @Test
     void aTerminatorIsFoundUnderItsLatestInstanceOnly() {
-        soft.announce(terminator("t", "first", "host"));
-        soft.announce(terminator("t", "second", "host"));
+        soft.announce(terminator("t", "first", "host"), null);
+        soft.announce(terminator("t", "second", "host"), null);
 
         assertThat(directory.ofInstance(SERVICE, "first")).isEmpty();
         assertThat(directory.ofInstance(SERVICE, "second")).hasSize(1);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.zitipekko.actors.controller.login.LoginAttempts;
 import io.zitipekko.actors.controller.login.LoginAttempts.Outcome;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
@@ -54,7 +53,7 @@ class TotpEnrollmentsTest {
 
     /** One of several controllers over the same model. */
     private TotpEnrollments controller() {
-        return new StoredTotpEnrollments(model, AT_ONCE, "vpn.test", new TimeOrderedIds(() -> now), () -> now);
+        return new TotpEnrollments(model, AT_ONCE, "vpn.test", new TimeOrderedIds(() -> now), () -> now);
     }
 
     @BeforeEach
@@ -88,7 +87,7 @@ class TotpEnrollmentsTest {
         Mfa mfa = get(passwords.enroll(ANNA, AUTHOR));
         BeforeProposal verifying = new BeforeProposal(model, () -> get(passwords.verify(ANNA, code(mfa), AUTHOR)));
         TotpEnrollments other =
-                new StoredTotpEnrollments(verifying, AT_ONCE, "vpn.test", new TimeOrderedIds(() -> now), () -> now);
+                new TotpEnrollments(verifying, AT_ONCE, "vpn.test", new TimeOrderedIds(() -> now), () -> now);
 
         assertThat(get(other.remove(ANNA, "", AUTHOR))).isFalse();
 

@@ -78,7 +78,7 @@ class AuthorizationRequestsTest {
     }
 
     private void fillWithLongRequests(String address) {
-        for (int i = 0; i < LongRequests.MOST; i++) {
+        for (int i = 0; i < AuthorizationRequests.MOST_LONG_REQUESTS; i++) {
             requests.idOf(begin(".".repeat(300)), address);
         }
     }

@@ -24,7 +24,7 @@ class SdkInfoUpdatesTest {
     }
 
     private Object shownAfter(String version) {
-        news.tell(identity(), new LoginRequest(List.of(), Map.of(), Map.of("appVersion", version), "remote"));
+        news.tell(identity(), new LoginRequest(List.of(), Map.of(), Map.of("appVersion", version), "remote", false));
         return identity().sdkInfo().get("appVersion");
     }
 

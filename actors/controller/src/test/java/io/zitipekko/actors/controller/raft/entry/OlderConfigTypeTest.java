@@ -65,7 +65,7 @@ class OlderConfigTypeTest {
                         Map.of("type", "identity", "id", "a", "name", "Default Admin"),
                         "changes",
                         List.of(change)));
-        replica.apply(LogEntry.decode(LogEntry.encode(0, "first release", List.of(set))));
+        replica.apply(LogEntry.decode(LogEntry.encode(0, "first release", List.of(set))), 0);
     }
 
     private ConfigType stored() {

@@ -19,7 +19,7 @@ class ReplicaTest {
 
     private static void apply(Replica replica, String timeline, Change change) {
         DecidedChanges set = new DecidedChanges(new CallId(1, 1), Proposal.Author.CONTROLLER, List.of(change));
-        replica.apply(new LogEntry(replica.state().index(), timeline, List.of(set)));
+        replica.apply(new LogEntry(replica.state().index(), timeline, List.of(set)), 0);
     }
 
     @Test

@@ -207,7 +207,7 @@ class StoredFormTest {
                 Proposal.Author.CONTROLLER,
                 ModelCodec.decodeProposal(proposal).changes());
         Replica replica = new Replica((call, commit) -> {}, () -> {});
-        replica.apply(LogEntry.decode(LogEntry.encode(0, "line", List.of(decided.encoded()))));
+        replica.apply(LogEntry.decode(LogEntry.encode(0, "line", List.of(decided.encoded()))), 0);
         Path file = folder.resolve("snapshot");
         SnapshotFile.write(replica.image(), file);
         replica.restore(SnapshotFile.read(file));
@@ -365,18 +365,20 @@ class StoredFormTest {
 
     private static Replica filledReplica() {
         Replica replica = new Replica((call, commit) -> {}, () -> {});
-        replica.apply(new LogEntry(
-                0,
-                "line",
-                List.of(
-                        new DecidedChanges(
-                                new CallId(1, 1),
-                                Proposal.Author.CONTROLLER,
-                                BuiltIns.proposal().changes()),
-                        new DecidedChanges(
-                                new CallId(1, 2),
-                                Proposal.Author.CONTROLLER,
-                                oneOfEachKind().skip(2).toList()))));
+        replica.apply(
+                new LogEntry(
+                        0,
+                        "line",
+                        List.of(
+                                new DecidedChanges(
+                                        new CallId(1, 1),
+                                        Proposal.Author.CONTROLLER,
+                                        BuiltIns.proposal().changes()),
+                                new DecidedChanges(
+                                        new CallId(1, 2),
+                                        Proposal.Author.CONTROLLER,
+                                        oneOfEachKind().skip(2).toList()))),
+                0);
         return replica;
     }
 
@@ -400,13 +402,15 @@ class StoredFormTest {
     @Test
     void aSnapshotNamesNoKindWithoutEntitiesSoThatAnOlderReleaseCanReadIt() throws IOException {
         Replica replica = new Replica((call, commit) -> {}, () -> {});
-        replica.apply(new LogEntry(
-                0,
-                "line",
-                List.of(new DecidedChanges(
-                        new CallId(1, 1),
-                        Proposal.Author.CONTROLLER,
-                        BuiltIns.proposal().changes()))));
+        replica.apply(
+                new LogEntry(
+                        0,
+                        "line",
+                        List.of(new DecidedChanges(
+                                new CallId(1, 1),
+                                Proposal.Author.CONTROLLER,
+                                BuiltIns.proposal().changes()))),
+                0);
         Path file = folder.resolve("snapshot");
 
         SnapshotFile.write(replica.image(), file);
@@ -436,8 +440,10 @@ class StoredFormTest {
         Path file = folder.resolve("snapshot");
         Replica replica = new Replica((call, commit) -> {}, () -> {});
         List<Change> services = List.of(put(service("twin-1")), put(service("twin-2")));
-        replica.apply(new LogEntry(
-                0, "line", List.of(new DecidedChanges(new CallId(1, 1), Proposal.Author.CONTROLLER, services))));
+        replica.apply(
+                new LogEntry(
+                        0, "line", List.of(new DecidedChanges(new CallId(1, 1), Proposal.Author.CONTROLLER, services))),
+                0);
         SnapshotFile.write(replica.image(), file);
         byte[] bytes = Files.readString(file, StandardCharsets.ISO_8859_1)
                 .replace("twin-2", "twin-1")
@@ -474,12 +480,12 @@ class StoredFormTest {
         List<DecidedChanges> sets = List.of(
                 new DecidedChanges(new CallId(9, 9), Proposal.Author.CONTROLLER, List.of(delete(Services.TYPE, "s1"))));
 
-        assertThat(replica.apply(new LogEntry(1, "", sets))).isEqualTo(Replica.CONFLICT);
-        assertThat(replica.apply(new LogEntry(3, "", sets))).isEqualTo(Replica.CONFLICT);
-        assertThat(replica.apply(new LogEntry(0, "another line", sets))).isEqualTo(Replica.CONFLICT);
+        assertThat(replica.apply(new LogEntry(1, "", sets), 0)).isEqualTo(Replica.CONFLICT);
+        assertThat(replica.apply(new LogEntry(3, "", sets), 0)).isEqualTo(Replica.CONFLICT);
+        assertThat(replica.apply(new LogEntry(0, "another line", sets), 0)).isEqualTo(Replica.CONFLICT);
         assertThat(replica.state().count(Services.TYPE)).isEqualTo(2);
         assertThat(replica.applied(new CallId(9, 9))).isEmpty();
-        assertThat(replica.apply(new LogEntry(2, "", sets))).isEqualTo(3);
+        assertThat(replica.apply(new LogEntry(2, "", sets), 0)).isEqualTo(3);
         assertThat(replica.applied(new CallId(9, 9))).hasValue(3);
     }
 }

@@ -81,21 +81,21 @@ class StoreFolderTest {
     void eachNewTermIsHigherThanTheLastAlsoIfTheLogKnowsNothingOfIt() {
         long first;
         try (StoreFolder held = StoreFolder.open(folder, "", "c1")) {
-            first = held.newTerm(7);
+            first = held.marker().newTerm(7);
         }
         try (StoreFolder held = StoreFolder.open(folder, "", "c1")) {
-            assertThat(held.newTerm(7)).isGreaterThan(first + 100_000);
+            assertThat(held.marker().newTerm(7)).isGreaterThan(first + 100_000);
         }
     }
 
     @Test
     void theFolderOfARemovedControllerSaysSoAndDoesNotOpen() {
-        assertThat(StoreFolder.wasRemoved(folder)).isFalse();
+        assertThat(NetworkMarker.wasRemoved(folder)).isFalse();
         try (StoreFolder held = StoreFolder.open(folder, "", "c1")) {
-            held.removed();
+            held.marker().removed();
         }
 
-        assertThat(StoreFolder.wasRemoved(folder)).isTrue();
+        assertThat(NetworkMarker.wasRemoved(folder)).isTrue();
         assertThatThrownBy(() -> StoreFolder.open(folder, "", "c1")).hasMessageContaining("was removed");
     }
 }

@@ -38,7 +38,7 @@ import java.util.Optional;
  * channel proves the router's id. Verified tokens prove the dialer; for a tunneler it is the router itself. If no
  * decision is possible, the circuit is refused.
  */
-public final class CircuitAdmission {
+public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
     public sealed interface Verdict {}
 
     public record Admitted(CircuitDial dial) implements Verdict {}
@@ -53,14 +53,6 @@ public final class CircuitAdmission {
         Refused of(Parties known) {
             return new Refused(code, hint, text, early, known);
         }
-    }
-
-    private final Model model;
-    private final DialAuthorizer authorizer;
-
-    public CircuitAdmission(Model model, DialAuthorizer authorizer) {
-        this.model = model;
-        this.authorizer = authorizer;
     }
 
     /**
@@ -212,7 +204,7 @@ public final class CircuitAdmission {
         int at = addressed.indexOf('@');
         String instance = at < 0 ? "" : addressed.substring(0, at);
         String named = addressed.substring(at + 1);
-        Optional<Service> service = named.isBlank() || named.length() > EntityId.MAX_LENGTH
+        Optional<Service> service = !EntityId.isPossible(named)
                 ? Optional.empty()
                 : view.get(Services.TYPE, new ServiceId(named))
                         .or(() -> view.find(Services.TYPE, Services.BY_NAME, named));

@@ -16,25 +16,9 @@ import java.util.Optional;
  * others know. This class decides what follows from that: whether the dial is retried here, and whether a refusal sends
  * the router to another controller.
  */
-public final class DialRequest {
-    private final ConnectedRouter router;
-    private final Message message;
-    private final PeerView others;
-    private final long arrivedNanos = System.nanoTime();
-
+public record DialRequest(ConnectedRouter router, Message message, PeerView others, long arrivedNanos) {
     public DialRequest(ConnectedRouter router, Message message, PeerView others) {
-        this.router = router;
-        this.message = message;
-        this.others = others;
-    }
-
-    /** The requesting router. */
-    public ConnectedRouter router() {
-        return router;
-    }
-
-    public Message message() {
-        return message;
+        this(router, message, others, System.nanoTime());
     }
 
     /** The time since the request arrived. */

@@ -10,40 +10,30 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.status.LinkId;
-import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.RouteResult;
 import io.zitipekko.transport.control.proto.CircuitConfirmation;
 import io.zitipekko.transport.control.proto.Fault;
 import io.zitipekko.transport.control.proto.FaultSubject;
-import io.zitipekko.transport.control.proto.Unroute;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Handles requests for circuits and reports of broken circuits and links (protocol/03 sections 8.4 and 8.6). */
-public final class CircuitReports implements ControlRequests.Subject {
+/**
+ * Handles requests for circuits and reports of broken circuits and links (protocol/03 sections 8.4 and 8.6).
+ *
+ * @param relay passes reports to other owners
+ */
+public record CircuitReports(
+        PeerView others, CircuitRelay relay, ActorRef<Circuits.Command> circuits, ActorRef<Links.Command> links)
+        implements ControlRequests.Subject {
     /** An unknown circuit that was idle for longer has lost its other end. */
     private static final Duration LEFT_AFTER = Duration.ofDays(1);
 
-    private final PeerView others;
-    private final CircuitRelay relay;
-    private final ActorRef<Circuits.Command> circuits;
-    private final ActorRef<Links.Command> links;
-
-    /** @param relay passes reports to other owners */
-    public CircuitReports(
-            PeerView others, CircuitRelay relay, ActorRef<Circuits.Command> circuits, ActorRef<Links.Command> links) {
-        this.others = others;
-        this.relay = relay;
-        this.circuits = circuits;
-        this.links = links;
-    }
-
     @Override
-    public void register(ControlRequests.Builder handlers) {
+    public void register(ControlRequests handlers) {
         handlers.on(ControlContentType.CIRCUIT_REQUEST, this::dial)
                 .on(ControlContentType.CREATE_CIRCUIT_REQUEST, this::dial)
                 .on(ControlContentType.CREATE_CIRCUIT_V2_REQUEST, this::dial)
@@ -65,15 +55,8 @@ public final class CircuitReports implements ControlRequests.Subject {
         if (owner.isPresent()) {
             owner.get().tell(new CircuitActor.Routed(router.id(), result));
         } else if (result.attempt() != RoutePlan.REROUTE_ATTEMPT) {
-            unroute(router, id, true);
+            router.unroute(id, true);
         }
-    }
-
-    private static void unroute(ConnectedRouter router, CircuitId id, boolean now) {
-        router.send(
-                Lane.HIGH,
-                ControlContentType.UNROUTE,
-                Unroute.newBuilder().setCircuitId(id.value()).setNow(now).build());
     }
 
     private void fault(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
@@ -82,7 +65,7 @@ public final class CircuitReports implements ControlRequests.Subject {
             case INGRESS_FAULT, EGRESS_FAULT -> {
                 CircuitId circuit = new CircuitId(fault.getId());
                 if (!relay.report(router.id(), circuit, Kind.END_CLOSED, Duration.ZERO)) {
-                    unroute(router, circuit, false);
+                    router.unroute(circuit, false);
                 }
             }
             case FORWARD_FAULT, UNKNOWN_OWNER_FORWARD_FAULT -> forwardFaults(router, fault);
@@ -130,7 +113,7 @@ public final class CircuitReports implements ControlRequests.Subject {
             others.whenSure(() -> {
                 boolean mayBeOpen = kind == Kind.IDLE && idle.compareTo(LEFT_AFTER) < 0 && relay.mayMiss();
                 if (!relay.report(router.id(), circuit, kind, idle) && !mayBeOpen) {
-                    unroute(router, circuit, true);
+                    router.unroute(circuit, true);
                 }
             });
         }

@@ -23,22 +23,21 @@ public final class ControlRequests {
 
     /** The handlers of one subject. */
     public interface Subject {
-        void register(Builder handlers);
+        void register(ControlRequests handlers);
     }
 
-    private final Map<Integer, Handler> handlers;
+    /** Not changed after {@link #of}. */
+    private final Map<Integer, Handler> handlers = new HashMap<>();
 
-    private ControlRequests(Map<Integer, Handler> handlers) {
-        this.handlers = Map.copyOf(handlers);
-    }
+    private ControlRequests() {}
 
     /** All handlers of these subjects. */
     public static ControlRequests of(Subject... subjects) {
-        Builder builder = new Builder();
+        ControlRequests requests = new ControlRequests();
         for (Subject subject : subjects) {
-            subject.register(builder);
+            subject.register(requests);
         }
-        return new ControlRequests(builder.handlers);
+        return requests;
     }
 
     /** Empty for a content type without a handler. */
@@ -46,18 +45,11 @@ public final class ControlRequests {
         return Optional.ofNullable(handlers.get(contentType));
     }
 
-    /** Collects handlers. */
-    public static final class Builder {
-        private final Map<Integer, Handler> handlers = new HashMap<>();
-
-        private Builder() {}
-
-        /** @throws IllegalStateException if the content type already has a handler */
-        public Builder on(int contentType, Handler handler) {
-            if (handlers.putIfAbsent(contentType, handler) != null) {
-                throw new IllegalStateException("content type " + contentType + " has two handlers");
-            }
-            return this;
+    /** @throws IllegalStateException if the content type already has a handler */
+    ControlRequests on(int contentType, Handler handler) {
+        if (handlers.putIfAbsent(contentType, handler) != null) {
+            throw new IllegalStateException("content type " + contentType + " has two handlers");
         }
+        return this;
     }
 }

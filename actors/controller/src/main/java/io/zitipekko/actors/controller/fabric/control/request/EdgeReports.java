@@ -5,9 +5,9 @@ import io.zitipekko.actors.controller.fabric.PeerView;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.apisession.DevicePosturePublisher;
 import io.zitipekko.actors.controller.fabric.control.ControlContext;
+import io.zitipekko.actors.controller.fabric.control.FabricActors;
 import io.zitipekko.actors.controller.fabric.datamodel.DataModelPublisher;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
-import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.session.ApiSessions;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -26,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Handles edge routers' requests and reports: their hello, sessions in use, SDK connections, the data model
@@ -41,31 +40,19 @@ public final class EdgeReports implements ControlRequests.Subject {
     private final ControlContext state;
     private final PeerView others;
     private final ApiSessions sessions;
-    private final LiveIdentities connections;
-    private final ActorRef<ApiSessionPublisher.Command> apiSessions;
-    private final ActorRef<DevicePosturePublisher.Command> postures;
-    private final ActorRef<DataModelPublisher.Command> dataModel;
+    private final FabricActors parts;
     /** The newest subscription of each router, while it waits for this controller to catch up. */
     private final Map<ConnectedRouter, DataModelPublisher.Subscribe> held = new ConcurrentHashMap<>();
 
-    public EdgeReports(
-            ControlContext state,
-            ApiSessions sessions,
-            LiveIdentities connections,
-            ActorRef<ApiSessionPublisher.Command> apiSessions,
-            ActorRef<DevicePosturePublisher.Command> postures,
-            ActorRef<DataModelPublisher.Command> dataModel) {
+    public EdgeReports(ControlContext state, ApiSessions sessions, FabricActors parts) {
         this.state = state;
         this.others = state.others();
         this.sessions = sessions;
-        this.connections = connections;
-        this.apiSessions = apiSessions;
-        this.postures = postures;
-        this.dataModel = dataModel;
+        this.parts = parts;
     }
 
     @Override
-    public void register(ControlRequests.Builder handlers) {
+    public void register(ControlRequests handlers) {
         handlers.on(ControlContentType.CLIENT_HELLO, this::clientHello)
                 .on(ControlContentType.REQUEST_CLIENT_RE_SYNC, this::resync)
                 .on(ControlContentType.API_SESSION_HEARTBEAT, this::heartbeat)
@@ -79,15 +66,15 @@ public final class EdgeReports implements ControlRequests.Subject {
         if (!state.hasEdge(router.id())) {
             return;
         }
-        apiSessions.tell(new ApiSessionPublisher.HelloAnswered(router, hello));
-        postures.tell(new DevicePosturePublisher.Connected(router));
-        dataModel.tell(new DataModelPublisher.SendPublicKeys(router));
+        parts.apiSessions().tell(new ApiSessionPublisher.HelloAnswered(router, hello));
+        parts.postures().tell(new DevicePosturePublisher.Connected(router));
+        parts.dataModel().tell(new DataModelPublisher.SendPublicKeys(router));
     }
 
     private void resync(ConnectedRouter router, Message message) {
         if (state.hasEdge(router.id())) {
-            apiSessions.tell(new ApiSessionPublisher.Resync(router));
-            postures.tell(new DevicePosturePublisher.Connected(router));
+            parts.apiSessions().tell(new ApiSessionPublisher.Resync(router));
+            parts.postures().tell(new DevicePosturePublisher.Connected(router));
         }
     }
 
@@ -110,14 +97,14 @@ public final class EdgeReports implements ControlRequests.Subject {
     private void validateSessions(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
         List<String> tokens =
                 ValidateSessionsRequest.parseFrom(message.bodyBytes()).getSessionTokensList();
-        others.whenSure(() -> apiSessions.tell(new ApiSessionPublisher.ValidateSessions(router, tokens)));
+        others.whenSure(() -> parts.apiSessions().tell(new ApiSessionPublisher.ValidateSessions(router, tokens)));
     }
 
     private void connectEvents(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
-        connections.connectionsReported(router.id(), ConnectEvents.parseFrom(message.bodyBytes()));
+        parts.identities().connectionsReported(router.id(), ConnectEvents.parseFrom(message.bodyBytes()));
         if (state.routers().get(router.id()).isEmpty()) {
             // The report has waited here while the router's channel closed.
-            connections.routerGone(router.id());
+            parts.identities().routerGone(router.id());
         }
     }
 
@@ -155,7 +142,7 @@ public final class EdgeReports implements ControlRequests.Subject {
                 && wanted.equals(held.get(wanted.router()))) {
             IN_A_SECOND.execute(() -> subscribe(wanted, others.upToDate() ? retries - 1 : retries));
         } else if (held.remove(wanted.router(), wanted)) {
-            dataModel.tell(wanted);
+            parts.dataModel().tell(wanted);
         }
     }
 }

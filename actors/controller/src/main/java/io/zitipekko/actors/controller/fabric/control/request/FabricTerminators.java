@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.fabric.control.request;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.control.ControlContext;
+import io.zitipekko.actors.controller.fabric.control.RouterActor;
 import io.zitipekko.actors.controller.fabric.control.Routers;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.model.Change;
@@ -15,7 +16,6 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Terminators;
-import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
@@ -28,31 +28,24 @@ import io.zitipekko.transport.control.proto.UpdateTerminatorRequest;
 import io.zitipekko.transport.control.proto.ValidateTerminatorsV2Response;
 import io.zitipekko.transport.text.Cause;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Handles terminators that routers create, change and remove as members of the fabric (protocol/03 section 10): 1011,
  * 1012, 1018, 1038, and the answers to validation. Terminators from 1011 are stored in the model, because nobody
  * announces them again. A router can change only its own.
  */
-public final class FabricTerminators implements ControlRequests.Subject {
+public record FabricTerminators(ControlContext state, ActorRef<Routers.Command> routers)
+        implements ControlRequests.Subject {
     private static final int MAX_COST = 65535;
 
-    private final ControlContext state;
-    private final ActorRef<Routers.Command> routers;
-
-    public FabricTerminators(ControlContext state, ActorRef<Routers.Command> routers) {
-        this.state = state;
-        this.routers = routers;
-    }
-
     @Override
-    public void register(ControlRequests.Builder handlers) {
+    public void register(ControlRequests handlers) {
         handlers.on(ControlContentType.CREATE_TERMINATOR, this::create)
                 .on(ControlContentType.UPDATE_TERMINATOR, this::update)
                 .on(ControlContentType.REMOVE_TERMINATOR, this::removeOne)
@@ -68,8 +61,7 @@ public final class FabricTerminators implements ControlRequests.Subject {
             refusal = "cost " + Integer.toUnsignedString(request.getCost()) + " (expected: 0.." + MAX_COST + ")";
         } else if (precedence.isEmpty()) {
             refusal = "unknown precedence " + request.getPrecedenceValue();
-        } else if (request.getServiceId().isBlank()
-                || request.getServiceId().length() > EntityId.MAX_LENGTH
+        } else if (!EntityId.isPossible(request.getServiceId())
                 || state.model()
                         .view()
                         .get(Services.TYPE, new ServiceId(request.getServiceId()))
@@ -86,7 +78,7 @@ public final class FabricTerminators implements ControlRequests.Subject {
                     + router.id();
         }
         if (refusal != null) {
-            router.reply(Lane.DEFAULT, message, Results.failure(refusal));
+            router.reply(message, Results.failure(refusal));
             return;
         }
         Terminator terminator = new Terminator(
@@ -107,7 +99,6 @@ public final class FabricTerminators implements ControlRequests.Subject {
                 + terminator.binding().length();
         if (details > HostedTerminators.MAX_DETAILS) {
             router.reply(
-                    Lane.DEFAULT,
                     message,
                     Results.failure("binding, address, instance id, secret and peer data of " + details
                             + " bytes (expected: at most " + HostedTerminators.MAX_DETAILS + ")"));
@@ -115,48 +106,32 @@ public final class FabricTerminators implements ControlRequests.Subject {
         }
         if (!state.terminators().soft().instanceFree(terminator)) {
             router.reply(
-                    Lane.DEFAULT,
-                    message,
-                    Results.failure("instance id '" + request.getInstanceId() + "' belongs to another host"));
+                    message, Results.failure("instance id '" + request.getInstanceId() + "' belongs to another host"));
             return;
         }
         propose(
                 router,
                 message,
-                new Change.Put<>(Terminators.TYPE, terminator, null),
+                List.of(new Change.Put<>(Terminators.TYPE, terminator, null)),
                 terminator.id().value(),
-                () -> routers.tell(new Routers.TerminatorCreated(router, terminator.id())));
-    }
-
-    private void propose(ConnectedRouter router, Message message, Change change, String text, Runnable onSuccess) {
-        propose(router, List.of(change), failure -> {
-            if (failure == null) {
-                onSuccess.run();
-                router.reply(Lane.DEFAULT, message, Results.success(text));
-            } else {
-                router.reply(Lane.DEFAULT, message, refusal(failure));
-            }
-        });
+                () -> routers.tell(new Routers.ToRouter(router, new RouterActor.TerminatorCreated(terminator.id()))));
     }
 
     private void propose(
-            ConnectedRouter router, List<Change> changes, java.util.function.Consumer<@Nullable Throwable> then) {
-        state.model()
-                .propose(new Proposal(
-                        changes,
-                        new Proposal.Author(
-                                "router",
-                                router.id().value(),
-                                router.id().value(),
-                                router.source("change terminators"))))
-                .whenComplete((commit, failure) -> then.accept(failure));
+            ConnectedRouter router, Message message, List<Change> changes, String text, Runnable onSuccess) {
+        String id = router.id().value();
+        Proposal.Author author = new Proposal.Author("router", id, id, router.source("change terminators"));
+        state.model().propose(new Proposal(changes, author)).whenComplete((commit, failure) -> {
+            if (failure == null) {
+                onSuccess.run();
+            }
+            router.reply(message, failure == null ? Results.success(text) : refusal(failure));
+        });
     }
 
     private static Message refusal(Throwable failure) {
-        Throwable cause = Cause.of(failure);
-        boolean later = cause instanceof ModelException m
-                && (m.kind() == ModelException.Kind.OVERLOADED || m.kind() == ModelException.Kind.NO_LEADER);
-        String text = String.valueOf(cause.getMessage());
+        boolean later = ModelException.is(failure, ModelException.Kind.OVERLOADED, ModelException.Kind.NO_LEADER);
+        String text = String.valueOf(Cause.of(failure).getMessage());
         return later ? Results.busy(text) : Results.failure(text);
     }
 
@@ -165,72 +140,64 @@ public final class FabricTerminators implements ControlRequests.Subject {
         Optional<Terminator> own = own(router, request.getTerminatorId());
         Optional<Precedence> precedence = precedence(request.getPrecedence());
         if (own.isEmpty()) {
-            router.reply(
-                    Lane.DEFAULT,
-                    message,
-                    Results.failure("terminator with id " + request.getTerminatorId() + " not found"));
+            router.reply(message, Results.failure("terminator with id " + request.getTerminatorId() + " not found"));
             return;
         }
         if (request.getUpdatePrecedence() && precedence.isEmpty()
                 || request.getUpdateCost() && Integer.toUnsignedLong(request.getCost()) > MAX_COST) {
-            router.reply(Lane.DEFAULT, message, Results.failure("cost or precedence out of range"));
+            router.reply(message, Results.failure("cost or precedence out of range"));
             return;
         }
         Terminator now = own.get();
         int cost = request.getUpdateCost() ? request.getCost() : now.cost();
         Precedence newPrecedence = request.getUpdatePrecedence() ? precedence.orElseThrow() : now.precedence();
         if (state.terminators().soft().update(now.id(), cost, newPrecedence)) {
-            router.reply(Lane.DEFAULT, message, Results.success(""));
+            router.reply(message, Results.success(""));
             return;
         }
         Terminator changed = now.withRank(cost, newPrecedence, state.now());
-        propose(router, message, new Change.Put<>(Terminators.TYPE, changed, now), "", () -> {});
+        propose(router, message, List.of(new Change.Put<>(Terminators.TYPE, changed, now)), "", () -> {});
     }
 
     private void removeOne(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
         String id = RemoveTerminatorRequest.parseFrom(message.bodyBytes()).getTerminatorId();
-        Optional<Terminator> own = own(router, id);
-        if (own.isEmpty()) {
-            router.reply(Lane.DEFAULT, message, Results.failure("terminator with id " + id + " not found"));
-        } else if (state.terminators().soft().remove(own.get().id())) {
-            router.reply(Lane.DEFAULT, message, Results.success(""));
+        if (own(router, id).isEmpty()) {
+            router.reply(message, Results.failure("terminator with id " + id + " not found"));
         } else {
-            propose(
-                    router,
-                    message,
-                    new Change.Delete(Terminators.TYPE, own.get().id()),
-                    "",
-                    () -> {});
+            remove(router, message, List.of(id));
         }
     }
 
-    /** Silently ignores ids of other routers. Unknown ids are no error (protocol/03 section 10). */
     private void removeMany(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
+        remove(
+                router,
+                message,
+                RemoveTerminatorsRequest.parseFrom(message.bodyBytes()).getTerminatorIdsList());
+    }
+
+    /** Silently ignores ids of other routers. Unknown ids are no error (protocol/03 section 10). */
+    private void remove(ConnectedRouter router, Message message, List<String> ids) {
         List<Change> configured = new ArrayList<>();
-        for (String id : new java.util.LinkedHashSet<>(
-                RemoveTerminatorsRequest.parseFrom(message.bodyBytes()).getTerminatorIdsList())) {
+        for (String id : new LinkedHashSet<>(ids)) {
             own(router, id)
                     .filter(t -> !state.terminators().soft().remove(t.id()))
                     .ifPresent(t -> configured.add(new Change.Delete(Terminators.TYPE, t.id())));
         }
         if (configured.isEmpty()) {
-            router.reply(Lane.DEFAULT, message, Results.success(""));
+            router.reply(message, Results.success(""));
             return;
         }
-        propose(
-                router,
-                configured,
-                failure ->
-                        router.reply(Lane.DEFAULT, message, failure == null ? Results.success("") : refusal(failure)));
+        propose(router, message, configured, "", () -> {});
     }
 
     private void validated(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
-        routers.tell(
-                new Routers.TerminatorsValidated(router, ValidateTerminatorsV2Response.parseFrom(message.bodyBytes())));
+        routers.tell(new Routers.ToRouter(
+                router,
+                new RouterActor.TerminatorsValidated(ValidateTerminatorsV2Response.parseFrom(message.bodyBytes()))));
     }
 
     private Optional<Terminator> own(ConnectedRouter router, String id) {
-        return id.isBlank() || id.length() > EntityId.MAX_LENGTH
+        return !EntityId.isPossible(id)
                 ? Optional.empty()
                 : state.terminators().find(new TerminatorId(id)).filter(t -> t.routerId()
                         .equals(router.id()));

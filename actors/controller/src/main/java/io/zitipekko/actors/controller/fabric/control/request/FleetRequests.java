@@ -2,22 +2,16 @@ package io.zitipekko.actors.controller.fabric.control.request;
 
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.fleet.Invitation;
-import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
 import java.util.Optional;
 
 /** Tells routers where the fleet's cluster is. Only this project's routers ask. */
-public final class FleetRequests implements ControlRequests.Subject {
-    private final Invitation invitation;
-
-    public FleetRequests(Invitation invitation) {
-        this.invitation = invitation;
-    }
+public record FleetRequests(Invitation invitation) implements ControlRequests.Subject {
 
     @Override
-    public void register(ControlRequests.Builder handlers) {
+    public void register(ControlRequests handlers) {
         handlers.on(ControlContentType.FIND_FLEET, this::answer);
     }
 
@@ -28,6 +22,6 @@ public final class FleetRequests implements ControlRequests.Subject {
                 .map(found -> Results.success(found.address()))
                 .orElseGet(() ->
                         Results.failure(answer.map(Invitation.Answer::refusal).orElse("")));
-        router.reply(Lane.DEFAULT, message, result);
+        router.reply(message, result);
     }
 }

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.fabric.control.request;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.control.ControlContext;
+import io.zitipekko.actors.controller.fabric.control.RouterActor;
 import io.zitipekko.actors.controller.fabric.control.Routers;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
@@ -23,7 +24,6 @@ import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
@@ -59,7 +59,8 @@ import org.slf4j.LoggerFactory;
  * 20408, 20410. They are soft: the {@link SoftTerminators} keeps them, the log does not, and a router announces
  * them again when it reconnects.
  */
-public final class HostedTerminators implements ControlRequests.Subject {
+public record HostedTerminators(ControlContext state, DialAuthorizer authorizer, ActorRef<Routers.Command> routers)
+        implements ControlRequests.Subject {
     private static final Logger LOG = LoggerFactory.getLogger(HostedTerminators.class);
 
     private static final int MAX_COST = 65535;
@@ -72,20 +73,21 @@ public final class HostedTerminators implements ControlRequests.Subject {
 
     private static final Executor LATER = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
 
-    private record Refusal(EdgeErrorCode code, RetryHint hint, String text) {}
+    private record Refusal(EdgeErrorCode code, RetryHint hint, String text) {
+        /** A refusal that no retry changes. */
+        Refusal(EdgeErrorCode code, String text) {
+            this(code, RetryHint.NOT_RETRIABLE, text);
+        }
 
-    private final ControlContext state;
-    private final DialAuthorizer authorizer;
-    private final ActorRef<Routers.Command> routers;
-
-    public HostedTerminators(ControlContext state, DialAuthorizer authorizer, ActorRef<Routers.Command> routers) {
-        this.state = state;
-        this.authorizer = authorizer;
-        this.routers = routers;
+        CreateTerminatorResult result() {
+            return hint == RetryHint.TOO_BUSY
+                    ? CreateTerminatorResult.FAILED_BUSY
+                    : CreateTerminatorResult.FAILED_OTHER;
+        }
     }
 
     @Override
-    public void register(ControlRequests.Builder handlers) {
+    public void register(ControlRequests handlers) {
         handlers.on(ControlContentType.CREATE_TERMINATOR_V2_REQUEST, this::create)
                 .on(ControlContentType.EDGE_UPDATE_TERMINATOR_REQUEST, this::update)
                 .on(ControlContentType.EDGE_REMOVE_TERMINATOR_REQUEST, this::remove)
@@ -137,15 +139,12 @@ public final class HostedTerminators implements ControlRequests.Subject {
             answer.setResult(CreateTerminatorResult.SUCCESS);
         } else {
             refused(router, decision.parties(), refusal);
-            answer.setResult(
-                            refusal.hint() == RetryHint.TOO_BUSY
-                                    ? CreateTerminatorResult.FAILED_BUSY
-                                    : CreateTerminatorResult.FAILED_OTHER)
+            answer.setResult(refusal.result())
                     .setMsg(refusal.text())
                     .setErrorCode(refusal.code().code())
                     .setRetryHint(refusal.hint().code());
         }
-        router.reply(Lane.DEFAULT, message, ControlContentType.CREATE_TERMINATOR_V2_RESPONSE, answer.build());
+        router.reply(message, ControlContentType.CREATE_TERMINATOR_V2_RESPONSE, answer.build());
     }
 
     /** Checks again: the right may have been revoked before this terminator was registered. */
@@ -166,22 +165,18 @@ public final class HostedTerminators implements ControlRequests.Subject {
     }
 
     private @Nullable Refusal malformed(String address, int cost, Optional<Precedence> precedence) {
-        if (address.isBlank() || address.length() > EntityId.MAX_LENGTH) {
+        if (!EntityId.isPossible(address)) {
             return new Refusal(
                     EdgeErrorCode.INVALID_TERMINATOR,
-                    RetryHint.NOT_RETRIABLE,
                     "terminator id (address) of " + address.length() + " characters (expected: 1 to "
                             + EntityId.MAX_LENGTH + ", not blank)");
         }
         if (Integer.toUnsignedLong(cost) > MAX_COST) {
             return new Refusal(
                     EdgeErrorCode.INVALID_COST,
-                    RetryHint.NOT_RETRIABLE,
                     "cost " + Integer.toUnsignedString(cost) + " (expected: 0.." + MAX_COST + ")");
         }
-        return precedence.isPresent()
-                ? null
-                : new Refusal(EdgeErrorCode.INVALID_PRECEDENCE, RetryHint.NOT_RETRIABLE, "unknown precedence");
+        return precedence.isPresent() ? null : new Refusal(EdgeErrorCode.INVALID_PRECEDENCE, "unknown precedence");
     }
 
     /**
@@ -195,25 +190,22 @@ public final class HostedTerminators implements ControlRequests.Subject {
         if (details > MAX_DETAILS) {
             return new Refusal(
                     EdgeErrorCode.INVALID_TERMINATOR,
-                    RetryHint.NOT_RETRIABLE,
                     "instance id, secret and peer data of " + details + " bytes (expected: at most " + MAX_DETAILS
                             + ")");
         }
         return switch (state.terminators().soft().announce(terminator, by)) {
             case CREATED -> {
-                routers.tell(new Routers.TerminatorCreated(router, terminator.id()));
+                routers.tell(new Routers.ToRouter(router, new RouterActor.TerminatorCreated(terminator.id())));
                 yield null;
             }
             case UPDATED -> null;
             case ID_TAKEN ->
                 new Refusal(
                         EdgeErrorCode.INTERNAL,
-                        RetryHint.NOT_RETRIABLE,
                         "terminator id '" + terminator.id() + "' belongs to another service, router or host");
             case INSTANCE_TAKEN ->
                 new Refusal(
                         EdgeErrorCode.INVALID_INSTANCE_ID,
-                        RetryHint.NOT_RETRIABLE,
                         "instance id '" + terminator.instanceId() + "' belongs to another identity");
             case TOO_MANY ->
                 new Refusal(
@@ -317,17 +309,16 @@ public final class HostedTerminators implements ControlRequests.Subject {
     }
 
     private static Refusal unknown(String id) {
-        return new Refusal(
-                EdgeErrorCode.INVALID_TERMINATOR, RetryHint.NOT_RETRIABLE, "terminator with id " + id + " not found");
+        return new Refusal(EdgeErrorCode.INVALID_TERMINATOR, "terminator with id " + id + " not found");
     }
 
     private @Nullable Refusal change(
             String id, @Nullable Integer cost, boolean updatePrecedence, Optional<Precedence> precedence) {
         if (cost != null && Integer.toUnsignedLong(cost) > MAX_COST) {
-            return new Refusal(EdgeErrorCode.INVALID_COST, RetryHint.NOT_RETRIABLE, "cost out of range");
+            return new Refusal(EdgeErrorCode.INVALID_COST, "cost out of range");
         }
         if (updatePrecedence && precedence.isEmpty()) {
-            return new Refusal(EdgeErrorCode.INVALID_PRECEDENCE, RetryHint.NOT_RETRIABLE, "unknown precedence");
+            return new Refusal(EdgeErrorCode.INVALID_PRECEDENCE, "unknown precedence");
         }
         return state.terminators()
                         .soft()
@@ -338,7 +329,6 @@ public final class HostedTerminators implements ControlRequests.Subject {
 
     private static void answer(ConnectedRouter router, Message message, int contentType, @Nullable Refusal refusal) {
         router.reply(
-                Lane.DEFAULT,
                 message,
                 refusal == null
                         ? Message.of(contentType, Headers.EMPTY, ByteString.emptyByteString())
@@ -347,7 +337,7 @@ public final class HostedTerminators implements ControlRequests.Subject {
     }
 
     private Optional<Terminator> own(ConnectedRouter router, String id) {
-        return id.isBlank() || id.length() > EntityId.MAX_LENGTH
+        return !EntityId.isPossible(id)
                 ? Optional.empty()
                 : state.terminators().soft().get(new TerminatorId(id)).filter(t -> t.routerId()
                         .equals(router.id()));
@@ -384,15 +374,12 @@ public final class HostedTerminators implements ControlRequests.Subject {
             answer.setStartTime(request.getStartTime()).setResult(CreateTerminatorResult.SUCCESS);
         } else {
             refused(router, Parties.of(new IdentityId(router.id().value()), request.getServiceId()), refusal);
-            answer.setResult(
-                            refusal.hint() == RetryHint.TOO_BUSY
-                                    ? CreateTerminatorResult.FAILED_BUSY
-                                    : CreateTerminatorResult.FAILED_OTHER)
+            answer.setResult(refusal.result())
                     .setMsg(refusal.text())
                     .setErrorCode(refusal.code().code())
                     .setRetryHint(refusal.hint().code());
         }
-        router.reply(Lane.DEFAULT, message, ControlContentType.CREATE_TUNNEL_TERMINATOR_V2_RESPONSE, answer.build());
+        router.reply(message, ControlContentType.CREATE_TUNNEL_TERMINATOR_V2_RESPONSE, answer.build());
     }
 
     private @Nullable Refusal mayNotHost(ConnectedRouter router, String serviceId) {
@@ -406,15 +393,12 @@ public final class HostedTerminators implements ControlRequests.Subject {
                         .isPresent();
         if (!tunneler) {
             return new Refusal(
-                    EdgeErrorCode.TUNNELING_NOT_ENABLED,
-                    RetryHint.NOT_RETRIABLE,
-                    "tunneling is not enabled for router " + router.id());
+                    EdgeErrorCode.TUNNELING_NOT_ENABLED, "tunneling is not enabled for router " + router.id());
         }
-        if (serviceId.isBlank()
-                || serviceId.length() > EntityId.MAX_LENGTH
+        if (!EntityId.isPossible(serviceId)
                 || view.get(Services.TYPE, new ServiceId(serviceId)).isEmpty()
                 || !view.policies().allowsUnchecked(identity, new ServiceId(serviceId), PolicyType.BIND)) {
-            return new Refusal(EdgeErrorCode.INVALID_SERVICE, RetryHint.NOT_RETRIABLE, "invalid service");
+            return new Refusal(EdgeErrorCode.INVALID_SERVICE, "invalid service");
         }
         return view.policies().mayUse(identity, new ServiceId(serviceId), router.id())
                 ? null

@@ -22,23 +22,19 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Handles routers' reports of their links, and the latencies in their metrics (protocol/03 sections 9.5 and 9.6). */
-public final class LinkReports implements ControlRequests.Subject {
+/**
+ * Handles routers' reports of their links, and the latencies in their metrics (protocol/03 sections 9.5 and 9.6).
+ *
+ * @param onMetrics receives routers' reports of their metrics; must not block
+ */
+public record LinkReports(ActorRef<Links.Command> links, Consumer<MetricsMessage> onMetrics)
+        implements ControlRequests.Subject {
     private static final String PREFIX = "link.";
     private static final String LATENCY = ".latency";
     private static final String QUEUE_TIME = ".queue_time";
 
-    private final ActorRef<Links.Command> links;
-    private final Consumer<MetricsMessage> onMetrics;
-
-    /** @param onMetrics receives routers' reports of their metrics; must not block */
-    public LinkReports(ActorRef<Links.Command> links, Consumer<MetricsMessage> onMetrics) {
-        this.links = links;
-        this.onMetrics = onMetrics;
-    }
-
     @Override
-    public void register(ControlRequests.Builder handlers) {
+    public void register(ControlRequests handlers) {
         handlers.on(ControlContentType.ROUTER_LINKS, this::reported)
                 .on(ControlContentType.LINK_STATE, this::stateUpdated)
                 .on(ControlContentType.METRICS, this::metrics);

@@ -15,12 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /** Publishes routers' measurements as events. Subscribers write them, or serve them to Prometheus. */
-public final class MetricsEvents {
-    private final ControlContext state;
-
-    public MetricsEvents(ControlContext state) {
-        this.state = state;
-    }
+public record MetricsEvents(ControlContext state) {
 
     /** A router has sent its report. */
     public void reported(MetricsMessage report) {

@@ -39,7 +39,7 @@ public final class RenewalRequests implements ControlRequests.Subject {
     }
 
     @Override
-    public void register(ControlRequests.Builder handlers) {
+    public void register(ControlRequests handlers) {
         handlers.on(ControlContentType.ENROLLMENT_EXTEND_ROUTER_REQUEST, this::extend)
                 .on(ControlContentType.ENROLLMENT_EXTEND_ROUTER_VERIFY, this::verify);
     }
@@ -110,7 +110,6 @@ public final class RenewalRequests implements ControlRequests.Subject {
 
     private static void answer(ConnectedRouter router, Message message, String code, String text) {
         router.reply(
-                Lane.DEFAULT,
                 message,
                 ControlContentType.ERROR,
                 Error.newBuilder().setCode(code).setMessage(text).build());

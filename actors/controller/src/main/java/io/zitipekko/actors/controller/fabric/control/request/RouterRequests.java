@@ -14,7 +14,6 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
@@ -39,20 +38,13 @@ import org.slf4j.LoggerFactory;
  * Handles routers' requests about themselves and others: verification, interfaces, quiescence, decommission, alerts
  * (protocol/03 section 7.2).
  */
-public final class RouterRequests implements ControlRequests.Subject {
+public record RouterRequests(ControlContext state, ActorRef<Routers.Command> routers)
+        implements ControlRequests.Subject {
     private static final Logger LOG = LoggerFactory.getLogger(RouterRequests.class);
     private static final String CAPABILITY = "capability";
 
-    private final ControlContext state;
-    private final ActorRef<Routers.Command> routers;
-
-    public RouterRequests(ControlContext state, ActorRef<Routers.Command> routers) {
-        this.state = state;
-        this.routers = routers;
-    }
-
     @Override
-    public void register(ControlRequests.Builder handlers) {
+    public void register(ControlRequests handlers) {
         handlers.on(ControlContentType.VERIFY_ROUTER, this::verifyRouter)
                 .on(ControlContentType.INSPECT_REQUEST, this::inspect)
                 .on(ControlContentType.UPDATE_ROUTER_INTERFACES, this::interfaces)
@@ -71,7 +63,7 @@ public final class RouterRequests implements ControlRequests.Subject {
     private void verifyRouter(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
         VerifyRouter request = VerifyRouter.parseFrom(message.bodyBytes());
         String id = request.getRouterId();
-        Optional<EdgeRouter> named = id.isBlank() || id.length() > EntityId.MAX_LENGTH
+        Optional<EdgeRouter> named = !EntityId.isPossible(id)
                 ? Optional.empty()
                 : state.model().view().get(EdgeRouters.TYPE, new RouterId(id));
         boolean verified = named.filter(EdgeRouter::trusted)
@@ -85,7 +77,7 @@ public final class RouterRequests implements ControlRequests.Subject {
                         named.isPresent()
                                 ? "could not verify fingerprint for router " + id
                                 : "router with id " + id + " not found");
-        router.reply(Lane.DEFAULT, message, answer);
+        router.reply(message, answer);
     }
 
     private void inspect(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
@@ -99,7 +91,7 @@ public final class RouterRequests implements ControlRequests.Subject {
                         .setValue(value));
             }
         }
-        router.reply(Lane.DEFAULT, message, ControlContentType.INSPECT_RESPONSE, answer.build());
+        router.reply(message, ControlContentType.INSPECT_RESPONSE, answer.build());
     }
 
     private void interfaces(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
@@ -114,12 +106,12 @@ public final class RouterRequests implements ControlRequests.Subject {
                                 i.getAddressesList()))
                         .toList();
         router.update(s -> s.withInterfaces(reported));
-        router.reply(Lane.DEFAULT, message, Results.success("success"));
+        router.reply(message, Results.success("success"));
     }
 
     private void quiesce(ConnectedRouter router, Message message, boolean on) {
         state.terminators().quiesced().set(router.id(), on);
-        router.reply(Lane.DEFAULT, message, Results.success(on ? "router quiesced" : "router dequiesced"));
+        router.reply(message, Results.success(on ? "router quiesced" : "router dequiesced"));
     }
 
     private void decommission(ConnectedRouter router, Message message) {
@@ -137,7 +129,7 @@ public final class RouterRequests implements ControlRequests.Subject {
                     if (failure == null) {
                         router.close("decommissioned");
                     } else {
-                        router.reply(Lane.DEFAULT, message, Results.failure(String.valueOf(failure.getMessage())));
+                        router.reply(message, Results.failure(String.valueOf(failure.getMessage())));
                     }
                 });
     }

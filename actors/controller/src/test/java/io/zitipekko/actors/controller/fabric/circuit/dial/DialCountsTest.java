@@ -20,7 +20,19 @@ class DialCountsTest {
 
     private void circuit(String what, String service, String terminator, String cause) {
         events.publish(new CircuitEvent(
-                START, what, "c", "client", service, terminator, List.of(), List.of(), cause, null, Map.of(), null));
+                START,
+                what,
+                "c",
+                "client",
+                service,
+                terminator,
+                List.of(),
+                List.of(),
+                cause,
+                null,
+                Map.of(),
+                null,
+                false));
     }
 
     @Test

@@ -2,11 +2,10 @@ package io.zitipekko.actors.controller.login.totp;
 
 import io.zitipekko.actors.controller.login.LoginAttempts;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
-import io.zitipekko.actors.controller.login.TotpEnrollments;
-import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Entity.Meta;
@@ -37,13 +36,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the enrollments for one-time passwords in the model. Each answer is written as a change of the checked
+ * Enrolls identities for one-time passwords and checks their codes (protocol/05 section 9.5). Each code works for one
+ * log-in. After a certificate, it works for further log-ins while it is valid: somebody who saw the code still lacks the
+ * private key. It also confirms actions of a user who is logged in, as long as the app shows it. The model counts wrong
+ * codes. After several wrong codes in a row, all codes are refused for a while, even correct ones ({@link Mfa#paused}).
+ * Thread-safe.
+ *
+ * <p>Stores the enrollments for one-time passwords in the model. Each answer is written as a change of the checked
  * enrollment. The model accepts that change only if the enrollment is still the same. If two codes arrive at the same
  * time, even at different controllers, the second one is checked again. Therefore a code after a password works for one
  * log-in only, and each wrong code is counted. A text that cannot be a code, such as an empty form, is refused but not counted.
  */
-public final class StoredTotpEnrollments implements TotpEnrollments {
-    private static final Logger LOG = LoggerFactory.getLogger(StoredTotpEnrollments.class);
+public final class TotpEnrollments {
+    private static final Logger LOG = LoggerFactory.getLogger(TotpEnrollments.class);
 
     /** 160 bits, as RFC 4226 recommends. */
     private static final int SECRET_BYTES = 20;
@@ -62,7 +67,7 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
     private final SecureRandom random = new SecureRandom();
 
     /** @param issuer name of the network in authenticator apps */
-    public StoredTotpEnrollments(
+    public TotpEnrollments(
             Model model, LoginAttempts attempts, String issuer, TimeOrderedIds ids, InstantSource clock) {
         this.model = model;
         this.attempts = attempts;
@@ -71,7 +76,11 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
         this.clock = clock;
     }
 
-    @Override
+    /**
+     * Creates an enrollment, which then waits for its first code. Fails with a
+     * {@link io.zitipekko.actors.model.ModelException} of kind {@code NOT_UNIQUE} if the identity already has an
+     * enrollment.
+     */
     public CompletionStage<Mfa> enroll(IdentityId identity, Proposal.Author author) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
@@ -86,12 +95,18 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
                 .thenApply(commit -> mfa);
     }
 
-    @Override
+    /**
+     * Verifies an enrollment with its first code. After that, each log-in needs a code. Returns false if no enrollment
+     * waits for a code or the code is wrong.
+     */
     public CompletionStage<Boolean> verify(IdentityId identity, String code, Proposal.Author author) {
         return verify(identity, code, Optional.empty(), author);
     }
 
-    @Override
+    /**
+     * Verifies an enrollment with its first code. In the same change, a correct code also becomes the second factor of
+     * this legacy API session.
+     */
     public CompletionStage<Boolean> verify(
             IdentityId identity, String code, ApiSessionId session, Proposal.Author author) {
         return verify(identity, code, Optional.of(session), author);
@@ -120,22 +135,29 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
                 .thenApply(Optional::isPresent);
     }
 
-    @Override
+    /**
+     * Accepts a code of a verified enrollment or one of its recovery codes, each once. Returns false for all other
+     * texts.
+     */
     public CompletionStage<Boolean> check(IdentityId identity, String code) {
-        return check(identity, code, Use.LOGIN);
+        return check(identity, code, Use.LOGIN, true);
     }
 
-    @Override
+    /** Like {@link #check(IdentityId, String)}, but also accepts the code of the last log-in again. */
     public CompletionStage<Boolean> checkAfterCertificate(IdentityId identity, String code) {
-        return check(identity, code, Use.CERTIFICATE_LOGIN);
+        return check(identity, code, Use.CERTIFICATE_LOGIN, true);
     }
 
-    private CompletionStage<Boolean> check(IdentityId identity, String code, Use use) {
-        return taken(identity, code, use, true, author(identity), (view, taken) -> new Verdict<>(true, List.of()))
+    private CompletionStage<Boolean> check(IdentityId identity, String code, Use use, boolean recovery) {
+        return taken(identity, code, use, recovery, author(identity), (view, taken) -> new Verdict<>(true, List.of()))
                 .thenApply(Optional::isPresent);
     }
 
-    @Override
+    /**
+     * Accepts the same codes as {@link #checkAfterCertificate} if a certificate opened this legacy API session, or else
+     * as {@link #check(IdentityId, String)}. In the same change, a correct code also becomes the second factor of the
+     * session.
+     */
     public CompletionStage<Boolean> check(IdentityId identity, String code, ApiSessionId session) {
         ModelView current = model.view();
         boolean certificate = current.get(ApiSessions.TYPE, session)
@@ -150,19 +172,17 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
                 .thenApply(Optional::isPresent);
     }
 
-    @Override
+    /** Accepts only codes of the app. A recovery code does not prove that the user has the app. */
     public CompletionStage<Boolean> checkApp(IdentityId identity, String code) {
-        return taken(
-                        identity,
-                        code,
-                        Use.LOGIN,
-                        false,
-                        author(identity),
-                        (view, taken) -> new Verdict<>(true, List.of()))
-                .thenApply(Optional::isPresent);
+        return check(identity, code, Use.LOGIN, false);
     }
 
-    @Override
+    /**
+     * Like {@link #checkApp(IdentityId, String)}, but also accepts the code of the log-in a second time. OpenZiti's SDKs
+     * ask the user for a code right after the log-in, when the app still shows the same one.
+     *
+     * @param loggedInAt time at which the caller's own session gave a one-time password
+     */
     public CompletionStage<Boolean> checkApp(IdentityId identity, String code, Instant loggedInAt) {
         Instant now = clock.instant();
         boolean repeated = enrollment(model.view(), identity)
@@ -172,12 +192,15 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
         return repeated ? CompletableFuture.completedFuture(true) : checkApp(identity, code);
     }
 
-    @Override
+    /** Deletes an enrollment. This needs a code if the enrollment is verified. Returns false if the code is wrong. */
     public CompletionStage<Boolean> remove(IdentityId identity, String code, Proposal.Author author) {
         return remove(identity, code, Use.CONFIRMATION, author);
     }
 
-    @Override
+    /**
+     * Like {@link #remove}, for a caller who has given only the first factor. Refuses a code that was used for a log-in,
+     * because somebody may have seen it there.
+     */
     public CompletionStage<Boolean> removeDuringLogin(IdentityId identity, String code, Proposal.Author author) {
         return remove(identity, code, Use.LOGIN, author);
     }
@@ -202,7 +225,7 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
                 .thenApply(Optional::isPresent);
     }
 
-    @Override
+    /** Returns the unused recovery codes if the caller gives a code of the app; empty if the code is wrong. */
     public CompletionStage<Optional<List<String>>> recoveryCodes(IdentityId identity, String code) {
         return taken(
                 identity,
@@ -213,7 +236,7 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
                 (view, taken) -> new Verdict<>(taken.recoveryCodes(), List.of()));
     }
 
-    @Override
+    /** Replaces the recovery codes of a verified enrollment and returns the new ones; empty if the code is wrong. */
     public CompletionStage<List<String>> renewRecoveryCodes(IdentityId identity, String code, Proposal.Author author) {
         List<String> codes = RecoveryCodes.make(random);
         return taken(
@@ -227,7 +250,7 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
                 .thenApply(made -> made.orElse(List.of()));
     }
 
-    @Override
+    /** The address that an authenticator app reads as text or as a QR code. Contains the secret. */
     public String provisioningUrl(Mfa mfa, String identityName) {
         String name = identityName.codePointCount(0, identityName.length()) <= LONGEST_NAME
                 ? identityName
@@ -340,24 +363,16 @@ public final class StoredTotpEnrollments implements TotpEnrollments {
             return CompletableFuture.completedFuture(result);
         }
         return model.propose(new Proposal(verdict.changes(), author))
-                .handle((commit, failure) -> {
-                    if (failure == null) {
-                        if (verdict.notice() != null) {
-                            LogLine.warn(LOG).identity(mfa.get().identityId()).log("{}", verdict.notice());
-                        }
-                        return CompletableFuture.completedFuture(result);
+                .thenApply(commit -> {
+                    if (verdict.notice() != null) {
+                        LogLine.warn(LOG).identity(identity).log("{}", verdict.notice());
                     }
-                    Throwable cause = BoundedWork.cause(failure);
-                    return changedMeanwhile(cause) && attempt < ATTEMPTS
-                            ? attempt(identity, author, judge, attempt + 1).toCompletableFuture()
-                            : CompletableFuture.<Optional<T>>failedFuture(cause);
+                    return result;
                 })
-                .thenCompose(stage -> stage);
-    }
-
-    private static boolean changedMeanwhile(Throwable cause) {
-        return cause instanceof ModelException refusal
-                && (refusal.kind() == ModelException.Kind.CONFLICT || refusal.kind() == ModelException.Kind.NOT_FOUND);
+                .exceptionallyCompose(
+                        failure -> attempt < ATTEMPTS && ModelException.is(failure, Kind.CONFLICT, Kind.NOT_FOUND)
+                                ? attempt(identity, author, judge, attempt + 1)
+                                : CompletableFuture.failedFuture(failure));
     }
 
     private static Optional<Mfa> enrollment(ModelView view, IdentityId identity) {

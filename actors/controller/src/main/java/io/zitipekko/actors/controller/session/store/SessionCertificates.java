@@ -7,7 +7,6 @@ import io.zitipekko.actors.controller.identity.SessionDeadlines;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.SessionCertificateSigner;
-import io.zitipekko.actors.controller.session.SessionCertificates;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
@@ -16,11 +15,11 @@ import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.ApiSessionCertificate;
 import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.id.ApiSessionCertificateId;
+import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.pem.Pem;
-import io.zitipekko.transport.text.Cause;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -30,17 +29,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
- * Certificates of API sessions in the model. An SDK may open edge connections for its session with each of them. The
+ * Certificates of API sessions. A session sees only its own ones (protocol/05 section 5.6, GHSA-6v5r-p2wr-q492).
+ * Thread-safe.
+ *
+ * <p>Certificates of API sessions in the model. An SDK may open edge connections for its session with each of them. The
  * certificates for access tokens are not stored, because their name contains the session.
  *
  * <p>A certificate is worth nothing without its session. So it may live as long as an enrolled one: some SDKs make it only
  * once for a log-in, which can last for months.
  */
-public final class StoredSessionCertificates implements SessionCertificates {
+public final class SessionCertificates {
     private static final Duration LIFETIME = Duration.ofDays(365);
     private static final int TRIES = 5;
 
@@ -49,15 +51,19 @@ public final class StoredSessionCertificates implements SessionCertificates {
     private final SessionCertificateSigner signer;
     private final InstantSource clock;
 
-    public StoredSessionCertificates(
-            Model model, NetworkCa authority, SessionCertificateSigner signer, InstantSource clock) {
+    public SessionCertificates(Model model, NetworkCa authority, SessionCertificateSigner signer, InstantSource clock) {
         this.model = model;
         this.authority = authority;
         this.signer = signer;
         this.clock = clock;
     }
 
-    @Override
+    /**
+     * Signs the public key of a certificate request. Ignores the subject and the extensions of the request.
+     *
+     * @throws io.zitipekko.actors.controller.enrollment.EnrollmentException through the stage, if the request is
+     *     unusable
+     */
     public CompletionStage<Issued> issue(AuthenticatedSession session, String csrPem) {
         return signer.sign(session.identity().id(), session.session().id(), csrPem, LIFETIME)
                 .thenApply(signed -> issued(session, signed))
@@ -67,17 +73,24 @@ public final class StoredSessionCertificates implements SessionCertificates {
     }
 
     private Issued issued(AuthenticatedSession session, SessionCertificateSigner.Signed signed) {
-        X509Certificate leaf = signed.leaf();
-        ApiSessionCertificate certificate = new ApiSessionCertificate(
-                signed.id(),
-                Meta.created(clock.instant(), Map.of()),
-                session.session().id(),
+        Meta meta = Meta.created(clock.instant(), Map.of());
+        return new Issued(
+                describe(signed.id(), meta, session.session().id(), signed.leaf()),
+                signed.chainPem(),
+                authority.publishedPem());
+    }
+
+    static ApiSessionCertificate describe(
+            ApiSessionCertificateId id, Meta meta, ApiSessionId session, X509Certificate leaf) {
+        return new ApiSessionCertificate(
+                id,
+                meta,
+                session,
                 leaf.getSubjectX500Principal().getName(),
                 Fingerprint.of(leaf),
                 leaf.getNotBefore().toInstant(),
                 leaf.getNotAfter().toInstant(),
                 Pem.write(leaf));
-        return new Issued(certificate, signed.chainPem(), authority.publishedPem());
     }
 
     private CompletionStage<Void> store(AuthenticatedSession session, Issued issued, int tries) {
@@ -91,9 +104,7 @@ public final class StoredSessionCertificates implements SessionCertificates {
         prints.add(issued.certificate().fingerprint());
         changes.add(0, new Change.Put<>(ApiSessions.TYPE, before.withCertFingerprints(prints), before));
         changes.add(new Change.Put<>(TYPE, issued.certificate(), null));
-        return propose(session, changes)
-                .handle((done, failure) -> retried(failure, tries, () -> store(session, issued, tries - 1)))
-                .thenCompose(stage -> stage);
+        return propose(session, changes, tries, () -> store(session, issued, tries - 1));
     }
 
     /**
@@ -109,18 +120,18 @@ public final class StoredSessionCertificates implements SessionCertificates {
                 .toList();
     }
 
-    @Override
+    /** All certificates of a session, with the certificate of its log-in. */
     public List<ApiSessionCertificate> of(AuthenticatedSession session) {
-        return model.view().findAll(TYPE, BY_API_SESSION, session.session().id().value());
+        return model.view().findAll(TYPE, BY_API_SESSION, session.session().id());
     }
 
-    @Override
+    /** Finds a certificate of a session. Empty if it belongs to another session. */
     public Optional<ApiSessionCertificate> find(AuthenticatedSession session, ApiSessionCertificateId id) {
         return model.view().get(TYPE, id).filter(found -> found.apiSessionId()
                 .equals(session.session().id()));
     }
 
-    @Override
+    /** Deletes a certificate of a session. Completes with false if the session has no certificate with this id. */
     public CompletionStage<Boolean> delete(AuthenticatedSession session, ApiSessionCertificateId id) {
         Optional<ApiSessionCertificate> certificate = find(session, id);
         if (certificate.isEmpty()) {
@@ -142,13 +153,10 @@ public final class StoredSessionCertificates implements SessionCertificates {
         ApiSession before = current(session);
         List<Fingerprint> prints = new ArrayList<>(before.certFingerprints());
         prints.remove(certificate.fingerprint());
-        return propose(
-                        session,
-                        List.of(
-                                new Change.Delete(TYPE, certificate.id()),
-                                new Change.Put<>(ApiSessions.TYPE, before.withCertFingerprints(prints), before)))
-                .handle((done, failure) -> retried(failure, tries, () -> take(session, certificate, tries - 1)))
-                .thenCompose(stage -> stage);
+        List<Change> changes = List.of(
+                new Change.Delete(TYPE, certificate.id()),
+                new Change.Put<>(ApiSessions.TYPE, before.withCertFingerprints(prints), before));
+        return propose(session, changes, tries, () -> take(session, certificate, tries - 1));
     }
 
     private ApiSession current(AuthenticatedSession session) {
@@ -159,26 +167,23 @@ public final class StoredSessionCertificates implements SessionCertificates {
                         "API session '" + session.session().id() + "' no longer exists"));
     }
 
-    private CompletionStage<Model.Commit> propose(AuthenticatedSession session, List<Change> changes) {
-        return model.propose(new Proposal(
-                changes,
-                new Proposal.Author(
-                        "identity",
-                        session.identity().id().value(),
-                        session.identity().name())));
+    private CompletionStage<Void> propose(
+            AuthenticatedSession session, List<Change> changes, int tries, Supplier<CompletionStage<Void>> again) {
+        Proposal.Author author = new Proposal.Author(
+                "identity", session.identity().id().value(), session.identity().name());
+        return model.propose(new Proposal(changes, author))
+                .thenAccept(commit -> {})
+                .exceptionallyCompose(failure -> tries > 1 && ModelException.is(failure, ModelException.Kind.CONFLICT)
+                        ? again.get()
+                        : CompletableFuture.failedFuture(failure));
     }
 
-    private static CompletionStage<Void> retried(
-            @org.jspecify.annotations.Nullable Throwable failure,
-            int tries,
-            java.util.function.Supplier<CompletionStage<Void>> again) {
-        if (failure == null) {
-            return CompletableFuture.completedFuture(null);
-        }
-        Throwable cause = Cause.of(failure);
-        if (tries > 1 && cause instanceof ModelException refusal && refusal.kind() == ModelException.Kind.CONFLICT) {
-            return again.get();
-        }
-        throw new CompletionException(cause);
-    }
+    /**
+     * A new certificate.
+     *
+     * @param certificate the certificate with its id and session
+     * @param chainPem leaf first, without the root
+     * @param casPem the network's own certificate authorities
+     */
+    public record Issued(ApiSessionCertificate certificate, String chainPem, String casPem) {}
 }

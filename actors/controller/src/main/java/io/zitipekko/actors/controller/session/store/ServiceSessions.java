@@ -8,7 +8,6 @@ import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.posture.FailedServiceRequest;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.ServiceSessionResult;
-import io.zitipekko.actors.controller.session.ServiceSessions;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelException;
@@ -42,16 +41,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Service sessions in the model. Those of access tokens are signed but not stored. Simultaneous requests for the same
+ * Service sessions. Each permits one API session to dial or bind one service (protocol/05 section 9). Thread-safe.
+ *
+ * <p>Service sessions in the model. Those of access tokens are signed but not stored. Simultaneous requests for the same
  * session share one proposal. At two controllers, they may create two sessions. Both are then valid and end together.
  */
-public final class StoredServiceSessions implements ServiceSessions {
+public final class ServiceSessions {
     private final Model model;
     private final ServiceSessionTokens tokens;
     private final TimeOrderedIds ids;
@@ -64,7 +64,7 @@ public final class StoredServiceSessions implements ServiceSessions {
      * @param identities records the requests that are refused because of the device's posture
      * @param events gets the sessions that are not stored. The model's changes show the others
      */
-    public StoredServiceSessions(
+    public ServiceSessions(
             Model model,
             ServiceSessionTokens tokens,
             TimeOrderedIds ids,
@@ -79,7 +79,10 @@ public final class StoredServiceSessions implements ServiceSessions {
         this.clock = clock;
     }
 
-    @Override
+    /**
+     * Finds or creates the API session's only session of this type for this service. The stage fails only if the model
+     * cannot be written.
+     */
     public CompletionStage<ServiceSessionResult> open(
             AuthenticatedSession apiSession, ServiceId service, PolicyType type) {
         ModelView view = model.view();
@@ -130,7 +133,10 @@ public final class StoredServiceSessions implements ServiceSessions {
         return new ServiceSessionResult.Granted(session, tokens.issueUnstored(session), routers);
     }
 
-    @Override
+    /**
+     * Opens a service session of an access token again, with the same id and the present routers. Empty if the right is lost, if there is no router for the
+     * service, or if the id is not of such a session.
+     */
     public Optional<ServiceSessionResult.Granted> renewed(AuthenticatedSession owner, SessionId id) {
         ModelView view = model.view();
         IdentityId identity = owner.identity().id();
@@ -224,20 +230,20 @@ public final class StoredServiceSessions implements ServiceSessions {
                 .findFirst();
     }
 
-    @Override
+    /** The service sessions of an API session. */
     public List<Session> of(AuthenticatedSession session) {
         ModelView view = model.view();
         return view
                 .findAll(
                         Sessions.TYPE,
                         Sessions.BY_API_SESSION,
-                        session.session().id().value())
+                        session.session().id())
                 .stream()
                 .filter(found -> lawful(view, found))
                 .toList();
     }
 
-    @Override
+    /** Finds a service session by its id. Empty if it belongs to another API session. */
     public Optional<Session> find(AuthenticatedSession session, SessionId id) {
         ModelView view = model.view();
         return view.get(Sessions.TYPE, id)
@@ -250,24 +256,18 @@ public final class StoredServiceSessions implements ServiceSessions {
         return clock.instant().isBefore(SessionDeadlines.ofPermission(view, session));
     }
 
-    @Override
+    /** Finds the service session that a token names. Empty if it has ended or belongs to another API session. */
     public Optional<Session> find(AuthenticatedSession session, ServiceSessionClaims claims) {
         return NamedSession.of(model.view(), session, claims);
     }
 
-    @Override
+    /** Ends a service session. Completes with false if it does not exist. */
     public CompletionStage<Boolean> delete(SessionId id, Proposal.Author author) {
         return model.propose(new Proposal(List.of(new Change.Delete(Sessions.TYPE, id)), author))
-                .handle((commit, failure) -> {
-                    if (failure == null) {
-                        return true;
-                    }
-                    Throwable cause = Cause.of(failure);
-                    if (cause instanceof ModelException refusal && refusal.kind() == ModelException.Kind.NOT_FOUND) {
-                        return false;
-                    }
-                    throw new CompletionException(cause);
-                });
+                .thenApply(commit -> true)
+                .exceptionallyCompose(failure -> ModelException.is(failure, ModelException.Kind.NOT_FOUND)
+                        ? CompletableFuture.completedFuture(false)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private record Wish(ApiSessionId apiSession, IdentityId identity, ServiceId service, PolicyType type) {}

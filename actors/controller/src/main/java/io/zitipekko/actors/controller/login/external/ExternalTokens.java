@@ -1,7 +1,6 @@
 package io.zitipekko.actors.controller.login.external;
 
 import com.nimbusds.jwt.JWTClaimsSet;
-import io.zitipekko.actors.controller.login.ExternalTokens;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.login.TokenAnswer;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -38,11 +37,13 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the tokens of external signers against the newest state of the model. Only {@code iss} selects the signer. The
+ * Tokens of identity providers, verified with the keys of external signers (protocol/05 section 5.3). Thread-safe.
+ *
+ * <p>Checks the tokens of external signers against the newest state of the model. Only {@code iss} selects the signer. The
  * key id selects one of that signer's own keys, and a key id that belongs to a controller is refused. The signature is
  * checked before audience and times, so that forged tokens reveal nothing about them.
  */
-public final class SignerTokens implements ExternalTokens {
+public final class ExternalTokens {
     private static final int LONGEST = 60 * 1024;
 
     /** Tolerance for providers whose clocks are ahead. */
@@ -65,32 +66,25 @@ public final class SignerTokens implements ExternalTokens {
     private record Refused(TokenAnswer answer, String reason, @Nullable ExternalJwtSignerId signer)
             implements Judgement {}
 
-    SignerTokens(Model model, TrustedKeys controllers, KeyFetchGuard guard, SignerKeys keys, InstantSource clock) {
-        this.model = model;
-        this.controllers = controllers;
-        this.guard = guard;
-        this.keys = keys;
-        this.clock = clock;
-    }
-
     /**
-     * Creates an instance that downloads keys over the network.
+     * Downloads keys over the network.
      *
      * @param controllers keys of controllers, whose key ids no signer may use
      * @param threads runs the downloads, which block
      */
-    public static SignerTokens fetching(
+    public ExternalTokens(
             Model model, TrustedKeys controllers, KeyFetch fetch, BoundedWork threads, InstantSource clock) {
-        KeyDownload download = new KeyDownload(fetch);
-        return new SignerTokens(
-                model,
-                controllers,
-                new KeyFetchGuard(fetch.settings()),
-                new SignerKeys(download::get, fetch.settings().timeout(), threads, clock),
-                clock);
+        this.model = model;
+        this.controllers = controllers;
+        this.guard = new KeyFetchGuard(fetch.settings());
+        this.keys = new SignerKeys(new KeyDownload(fetch)::get, fetch.settings().timeout(), threads, clock);
+        this.clock = clock;
     }
 
-    @Override
+    /**
+     * The reason why the controller may never fetch a signer's keys from this address; empty if it may. Does not look
+     * up the host name.
+     */
     public Optional<String> refusalOfKeysAddress(String address) {
         try {
             guard.checked(address);
@@ -100,7 +94,11 @@ public final class SignerTokens implements ExternalTokens {
         }
     }
 
-    @Override
+    /**
+     * Verifies a token. An enabled signer must have the token's {@code iss}, and one of its keys must have signed the
+     * token. The token's {@code aud} must contain the signer's audience, and the token must not have expired. For all
+     * other tokens the stage fails with {@link io.zitipekko.actors.token.InvalidTokenException}.
+     */
     public CompletionStage<Verified> verify(String token) {
         return judge(token).thenCompose(judgement -> {
             if (judgement instanceof Believed believed) {
@@ -112,7 +110,7 @@ public final class SignerTokens implements ExternalTokens {
         });
     }
 
-    @Override
+    /** Logs in by the first valid token, as the first factor. The stage never fails: an internal error is a refusal. */
     public CompletionStage<LoginCheck> logIn(List<String> bearers) {
         return judge(bearers).thenApply(judgements -> {
             ModelView view = model.view();
@@ -178,7 +176,12 @@ public final class SignerTokens implements ExternalTokens {
         return EntityId.isPossible(claim) ? view.get(Identities.TYPE, new IdentityId(claim)) : Optional.empty();
     }
 
-    @Override
+    /**
+     * Checks whether one of the tokens is the second factor of an identity. The required signer must have issued it for
+     * the same identity. The stage never fails.
+     *
+     * @param signer signer that the identity's policy requires
+     */
     public CompletionStage<TokenAnswer> secondFactor(
             Identity identity, ExternalJwtSignerId signer, List<String> bearers) {
         return judge(bearers).thenApply(judgements -> {
@@ -300,4 +303,7 @@ public final class SignerTokens implements ExternalTokens {
     private static CompletionStage<Judgement> unknown(String reason) {
         return CompletableFuture.completedFuture(new Refused(TokenAnswer.MISSING, reason, null));
     }
+
+    /** A verified token. */
+    public record Verified(ExternalJwtSigner signer, JWTClaimsSet claims) {}
 }
