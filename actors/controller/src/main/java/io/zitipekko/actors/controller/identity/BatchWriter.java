@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.SessionId;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,9 @@ final class BatchWriter extends AbstractBehavior<BatchWriter.Command> {
     private final Deletions<Command> batches;
     private final Map<EntityId, Write> jobs = new LinkedHashMap<>();
 
+    /** These go last. One policy change can close 100,000, while routers still accept an API session that waits. */
+    private final Map<EntityId, Write> serviceSessions = new LinkedHashMap<>();
+
     private BatchWriter(ActorContext<Command> context, Model model, String what) {
         super(context);
         this.model = model;
@@ -52,7 +56,7 @@ final class BatchWriter extends AbstractBehavior<BatchWriter.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Write.class, job -> {
-                    jobs.put(job.entity(), job);
+                    (job.entity() instanceof SessionId ? serviceSessions : jobs).put(job.entity(), job);
                     return write();
                 })
                 .onMessage(Written.class, written -> batches.over(written.failure(), new Retry()) ? write() : this)
@@ -61,12 +65,18 @@ final class BatchWriter extends AbstractBehavior<BatchWriter.Command> {
     }
 
     private Behavior<Command> write() {
+        write(jobs);
+        write(serviceSessions);
+        return this;
+    }
+
+    private void write(Map<EntityId, Write> queue) {
         if (batches.underWay()) {
-            return this;
+            return;
         }
         ModelView view = model.view();
         Map<EntityId, Change> batch = new LinkedHashMap<>();
-        for (Iterator<Write> next = jobs.values().iterator(); next.hasNext() && batch.size() < Deletions.BATCH; ) {
+        for (Iterator<Write> next = queue.values().iterator(); next.hasNext() && batch.size() < Deletions.BATCH; ) {
             List<Change> changes = next.next().missing().apply(view);
             if (changes.isEmpty()) {
                 next.remove();
@@ -79,6 +89,5 @@ final class BatchWriter extends AbstractBehavior<BatchWriter.Command> {
         if (!batch.isEmpty()) {
             batches.propose(Deletions.dependantsFirst(batch.values()), Written::new);
         }
-        return this;
     }
 }

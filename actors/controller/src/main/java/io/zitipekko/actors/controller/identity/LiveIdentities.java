@@ -56,7 +56,7 @@ public final class LiveIdentities implements LoginAttempts {
 
     static final int MAX_BACKLOG = 500_000;
 
-    /** Uses and connections are reported again, so they leave room for the other messages. */
+    /** The next use or full report makes up for a dropped one, so these leave room for the other messages. */
     private static final int MAX_BACKLOG_OF_REPORTS = 400_000;
 
     private static final long POSTURE_BYTES =

@@ -150,6 +150,10 @@ final class SessionSweeper extends AbstractBehavior<SessionSweeper.Command> {
                             || change.type() == Sessions.TYPE && after.count(PostureChecks.TYPE) > 0)) {
                 unchecked.add(change.id());
             }
+            // A login may have been under way when its identity was disabled.
+            if (change instanceof Change.Put<?> put && put.entity() instanceof ApiSession session) {
+                unchecked.add(session.identityId());
+            }
         }
         LostAccess lost = LostAccess.of(commit);
         if (lost.everything()) {

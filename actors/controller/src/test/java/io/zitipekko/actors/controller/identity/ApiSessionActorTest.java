@@ -13,6 +13,14 @@ import io.zitipekko.actors.model.writer.MemberModel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.SessionId;
+import io.zitipekko.actors.model.type.Identities;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +121,46 @@ class ApiSessionActorTest {
         controller.pass(Duration.ofMinutes(1));
 
         assertThat(snapshots.sessions()).containsOnlyKeys(SESSION);
+    }
+
+    @Test
+    void aLoginThatWasUnderWayWhenItsIdentityWasDisabledIsClosedAtOnce() {
+        controller.commit(disableClient());
+        await().until(() -> !exists());
+
+        controller.commit(Samples.put(Samples.apiSession("session", "client", "password")));
+
+        await().until(() -> !exists());
+    }
+
+    @Test
+    void anApiSessionIsDeletedBeforeServiceSessionsThatWaitAlready() {
+        controller.stepDown();
+        controller.commit(
+                Samples.put(Samples.service("forbidden")),
+                Samples.put(Samples.identity("other")),
+                Samples.put(Samples.password("other", "other", "other")),
+                Samples.put(Samples.apiSession("other", "other", "other")),
+                Samples.put(Samples.session("waits", "other", "other", "forbidden")));
+        member.withoutLeader(true);
+        controller.lead();
+        model.propose(Samples.proposal(disableClient())).toCompletableFuture().join();
+        controller.settle();
+        List<List<EntityId>> deleted = new CopyOnWriteArrayList<>();
+        model.subscribe(commit -> deleted.add(
+                commit.changeSet().changes().stream().map(Change::id).toList()));
+
+        member.withoutLeader(false);
+
+        await().untilAsserted(() -> {
+            controller.pass(Duration.ofSeconds(1));
+            assertThat(deleted).containsExactly(List.of(SESSION), List.of(new SessionId("waits")));
+        });
+    }
+
+    private Change disableClient() {
+        Identity client = model.view().get(Identities.TYPE, new IdentityId("client")).orElseThrow();
+        return Samples.replace(Identities.TYPE, client, client.withDisabled(controller.now.get(), null));
     }
 
     private boolean exists() {
