@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Saves a data folder that a release has written, for the test that every later release opens it (ReleasedDataFoldersTest).
+# Saves a data directory that a release has written, for the test that every later release opens it (ReleasedDataFoldersTest).
 #
 #   packaging/release/data-fixture.sh [LAUNCHER]      default: the build of this checkout
 #

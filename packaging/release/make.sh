@@ -59,7 +59,7 @@ commit_release() {
   packaging/release/data-fixture.sh
   sed -i "s/^$heading\$/## $version ($(date -u +%F))/" CHANGELOG.md
   git add --all
-  git commit -q -m "release: make $version" -m "Date the changelog. Later builds are checked against this release's SDK and data folder."
+  git commit -q -m "release: make $version" -m "Date the changelog. Later builds are checked against this release's SDK and data directory."
 }
 
 make_packages() {

@@ -103,7 +103,7 @@ public final class HealthRoutes {
         if (self.get().differs()) {
             return Optional.of(
                     "its model differs from the leader's: stop it, remove it from the cluster, empty its data"
-                            + " folder, start it, and add it again");
+                            + " directory, start it, and add it again");
         }
         if (self.get().behind().compareTo(BEHIND_AT_MOST) >= 0) {
             return Optional.of(

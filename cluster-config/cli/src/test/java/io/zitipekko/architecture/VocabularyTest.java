@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class VocabularyTest {
     private static final List<Rule> RULES = List.of(
             new Rule("anew", "again, restart"),
+            new Rule("data folders?", "data directory"),
             new Rule("log-ins?", "login"),
             new Rule("log-outs?", "logout"),
             new Rule("lock-outs?", "lockout"),

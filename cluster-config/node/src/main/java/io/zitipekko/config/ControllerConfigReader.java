@@ -197,7 +197,7 @@ public final class ControllerConfigReader {
         Optional<Path> alone = root.text("db").map(Path::of).map(ControllerConfigReader::besideStore);
         if (clusterSection.isEmpty()) {
             return alone.orElseThrow(() -> new ConfigException(
-                    file + ": neither db nor cluster.dataDir is set: set cluster.dataDir to a data folder"));
+                    file + ": neither db nor cluster.dataDir is set: set cluster.dataDir to a data directory"));
         }
         Path dataDir = Path.of(clusterSection.get().requiredText("dataDir"));
         alone.filter(folder -> holdsModel(folder) && !holdsModel(dataDir)).ifPresent(folder -> {

@@ -133,7 +133,7 @@ public final class OpsCommand {
             System.err.println(
                     "WARNING: this is a last resort. If you can restart a majority of the controllers, do that"
                             + " instead.\nAfter recovery, never start the other controllers with their current data: they"
-                            + " would form a second cluster with the same name. Empty their data folders, then add them"
+                            + " would form a second cluster with the same name. Empty their data directories, then add them"
                             + " again.");
             if (!yes) {
                 Console console = System.console();

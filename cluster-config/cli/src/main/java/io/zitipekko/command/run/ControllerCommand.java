@@ -127,7 +127,9 @@ public final class ControllerCommand {
         }
     }
 
-    @Command(name = "backup", description = "Back up a controller's data folder. Safe while the controller is running.")
+    @Command(
+            name = "backup",
+            description = "Back up a controller's data directory. Safe while the controller is running.")
     static final class Backup implements Runnable {
         @Parameters(index = "0", paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");
@@ -141,7 +143,7 @@ public final class ControllerCommand {
             StoreCopy.copy(data, folder);
             System.out.println("backup written to " + folder
                     + "; to restore it, stop the controller and put this folder in place of " + data
-                    + ". In an HA cluster, never restore a single member: add it again with an empty data folder");
+                    + ". In an HA cluster, never restore a single member: add it again with an empty data directory");
         }
     }
 
@@ -159,7 +161,7 @@ public final class ControllerCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "FOLDER",
-                description = "A newer backup, or the data folder of a stopped controller.")
+                description = "A newer backup, or the data directory of a stopped controller.")
         Path folder = Path.of("");
 
         @Override

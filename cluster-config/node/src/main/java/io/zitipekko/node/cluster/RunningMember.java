@@ -74,7 +74,7 @@ public final class RunningMember implements ClusterMembership, MemberCalls {
     private static String note(ClusterMember member) {
         if (member.differs()) {
             return "its model differs from the leader's: stop it, remove it with 'agent cluster remove', empty its"
-                    + " data folder, start it, and add it again";
+                    + " data directory, start it, and add it again";
         }
         if (!member.connected()) {
             return "unreachable";

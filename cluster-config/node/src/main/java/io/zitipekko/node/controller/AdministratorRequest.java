@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a running controller without an administrator its first one, by a file in its data folder. A user who may write
+ * Gives a running controller without an administrator its first one, by a file in its data directory. A user who may write
  * there controls the store anyway, and no other user can make this request. While the controller waits, it touches
  * another file. The command recognizes by this file that a controller is running.
  */
@@ -90,7 +90,7 @@ final class AdministratorRequest {
                 awaitAnswer();
             } catch (IOException e) {
                 throw new NodeException(
-                        "cannot send the request to the running controller through its data folder: " + e, e);
+                        "cannot send the request to the running controller through its data directory: " + e, e);
             }
         });
     }

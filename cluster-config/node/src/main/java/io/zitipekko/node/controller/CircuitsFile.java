@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the open circuits in the data folder, so that the controller can end and move them after a restart. Each
+ * Keeps the open circuits in the data directory, so that the controller can end and move them after a restart. Each
  * line has a circuit, or the id of one that has ended; the last line about a circuit counts. New lines are added at the
  * end, and the file is written anew when most of its lines are old. After a crash, the circuits of the last seconds are
  * missing.

@@ -84,7 +84,7 @@ final class ControllerSystem {
         JOINING
     }
 
-    /** Whether the controller's data folder holds a log. */
+    /** Whether the controller's data directory holds a log. */
     static boolean holdsLog(ControllerConfig file) {
         return StoreFolder.holdsLog(file.dataDir());
     }

@@ -5,7 +5,7 @@ import io.zitipekko.pki.FileOwner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Checks the data folder before a command changes the data of a stopped controller. */
+/** Checks the data directory before a command changes the data of a stopped controller. */
 final class DataFolder {
     private DataFolder() {}
 
@@ -20,7 +20,7 @@ final class DataFolder {
     /** @throws NodeException when there is no data. It is often a command in the wrong folder */
     static void requireData(Path data) {
         if (!Files.isDirectory(data)) {
-            throw new NodeException("there is no data folder " + data.toAbsolutePath()
+            throw new NodeException("there is no data directory " + data.toAbsolutePath()
                     + ": run this command from the controller's working directory");
         }
     }

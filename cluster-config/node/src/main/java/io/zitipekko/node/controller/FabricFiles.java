@@ -37,7 +37,7 @@ final class FabricFiles implements AutoCloseable {
         return new FabricFiles(HostsFile.open(dataDir, hosts), CircuitsFile.open(dataDir, circuits));
     }
 
-    /** Whether the data folder was moved away. It must not come back with this file only. */
+    /** Whether the data directory was moved away. It must not come back with this file only. */
     static boolean lacksFolder(Path file) {
         Path folder = file.toAbsolutePath().getParent();
         return folder != null && Files.notExists(folder);

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the hosts, the quiesced routers and the changed links in the data folder, one in each line, so that dials work at
+ * Keeps the hosts, the quiesced routers and the changed links in the data directory, one in each line, so that dials work at
  * once after a restart.
  * A file that is lost or old costs only some seconds, because routers announce their hosts again.
  */

@@ -47,7 +47,7 @@ public final class PasswordReset {
         if (!ControllerSystem.holdsLog(file)) {
             // The start would begin a new network.
             return CompletableFuture.failedFuture(
-                    new NodeException("there is no network in the data folder '" + file.dataDir()
+                    new NodeException("there is no network in the data directory '" + file.dataDir()
                             + "', so there is no password to reset: check that this is the right config file"));
         }
         return ControllerSystem.whileStopped(file, clock, context -> reset(context, user, password, withoutApp));

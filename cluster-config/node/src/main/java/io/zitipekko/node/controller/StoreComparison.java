@@ -33,7 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Compares the models in two data folders, for example of a backup and of the day on which it is restored. Leaves out
+ * Compares the models in two data directories, for example of a backup and of the day on which it is restored. Leaves out
  * everything that programs change by themselves, such as sessions.
  */
 public final class StoreComparison {
@@ -67,7 +67,7 @@ public final class StoreComparison {
     /**
      * Blocks.
      *
-     * @param older a data folder, or the store of an OpenZiti controller
+     * @param older a data directory, or the store of an OpenZiti controller
      */
     public static List<Difference> between(Path older, Path newer) {
         ModelView before = Files.isRegularFile(older) ? ModelImport.read(older) : StoredModel.read(older);

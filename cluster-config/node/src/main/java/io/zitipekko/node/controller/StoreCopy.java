@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Copies a controller's data folder while the controller runs. At any moment the folder is in a state from which a
+ * Copies a controller's data directory while the controller runs. At any moment the folder is in a state from which a
  * controller can start, as after a power cut. Only log and snapshots must match, and the log is copied in pieces. So a copy
  * is repeated if a snapshot was written meanwhile, or the copied log has a gap.
  */
@@ -38,14 +38,14 @@ public final class StoreCopy {
     public static void copy(Path data, Path target) {
         DataFolder.requireData(data);
         if (!StoreFolder.holdsLog(data)) {
-            throw new NodeException("there is no network in the data folder " + data.toAbsolutePath()
+            throw new NodeException("there is no network in the data directory " + data.toAbsolutePath()
                     + ", so there is nothing to copy: keep your earlier backups");
         }
         if (Files.exists(target)) {
             throw new NodeException(target + " already exists: choose another folder");
         }
         if (target.toAbsolutePath().normalize().startsWith(data.toAbsolutePath().normalize())) {
-            throw new NodeException(target + " is inside the data folder " + data + ": choose another folder");
+            throw new NodeException(target + " is inside the data directory " + data + ": choose another folder");
         }
         try {
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -62,7 +62,7 @@ public final class StoreCopy {
             } catch (IOException left) {
                 e.addSuppressed(left);
             }
-            throw new NodeException("the data folder cannot be copied to " + target + ": " + Explanation.of(e), e);
+            throw new NodeException("the data directory cannot be copied to " + target + ": " + Explanation.of(e), e);
         }
         throw new NodeException("the controller writes faster than its folder can be copied: copy to a faster disk, or"
                 + " at a quieter time. If the controller is stopped, its Raft log is corrupt");

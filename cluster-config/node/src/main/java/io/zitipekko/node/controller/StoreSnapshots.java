@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the data folder when an administrator's client asks. At most once a minute, because each copy takes as much of the
+ * Copies the data directory when an administrator's client asks. At most once a minute, because each copy takes as much of the
  * disk as the data.
  */
 final class StoreSnapshots {

@@ -43,14 +43,14 @@ public final class ModelImport {
      * Fails with {@link NodeException} when the store is unreadable, our model refuses an entity, or our store already
      * has identities.
      *
-     * @param folder data folder of {@code into}
+     * @param folder data directory of {@code into}
      */
     public static CompletionStage<Result> run(Path store, Model into, Path folder) {
         if (into.view().count(Identities.TYPE) > 0) {
             return CompletableFuture.failedFuture(new NodeException("this controller already has a model, with "
                     + into.view().count(Identities.TYPE)
                     + " identities: nothing was imported. To start over, remove lock, network and raft"
-                    + " from its data folder"));
+                    + " from its data directory"));
         }
         OpenZitiStore.Contents contents;
         UnfinishedImport unfinished = new UnfinishedImport(folder);

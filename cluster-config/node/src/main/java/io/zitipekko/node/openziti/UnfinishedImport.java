@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A file in the data folder, from the first imported entity to the last. A part of a model must not serve: second factors
+ * A file in the data directory, from the first imported entity to the last. A part of a model must not serve: second factors
  * come after the passwords, and revocations last.
  */
 public final class UnfinishedImport {
@@ -18,15 +18,15 @@ public final class UnfinishedImport {
 
     private final Path folder;
 
-    /** @param folder data folder of the controller */
+    /** @param folder data directory of the controller */
     UnfinishedImport(Path folder) {
         this.folder = folder;
     }
 
-    /** The reason for which the controller with this data folder must not start; empty when there is none. */
+    /** The reason for which the controller with this data directory must not start; empty when there is none. */
     public static Optional<NodeException> refusal(Path folder) {
         return Files.exists(folder.resolve(FILE))
-                ? Optional.of(new NodeException("the import of an OpenZiti controller into data folder '" + folder
+                ? Optional.of(new NodeException("the import of an OpenZiti controller into data directory '" + folder
                         + "' was interrupted, so the model is incomplete: remove lock, network, raft and " + FILE
                         + " from that folder, and run the import again"))
                 : Optional.empty();
@@ -40,7 +40,8 @@ public final class UnfinishedImport {
             DurableFile.sync(folder);
         } catch (IOException e) {
             throw new NodeException(
-                    "data folder '" + folder + "' cannot be written (" + Explanation.of(e) + "): nothing was imported",
+                    "data directory '" + folder + "' cannot be written (" + Explanation.of(e)
+                            + "): nothing was imported",
                     e);
         }
     }

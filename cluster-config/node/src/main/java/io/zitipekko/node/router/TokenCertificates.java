@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the certificates that verify a controller's tokens in its data folder. So existing tokens stay valid when the
+ * Stores the certificates that verify a controller's tokens in its data directory. So existing tokens stay valid when the
  * controller's certificate is replaced while it is stopped.
  */
 public final class TokenCertificates {
@@ -53,7 +53,7 @@ public final class TokenCertificates {
     }
 
     /**
-     * Call this when the data folder is known to belong to this controller. Certificates may be written from then on.
+     * Call this when the data directory is known to belong to this controller. Certificates may be written from then on.
      * Blocks.
      */
     public synchronized void open() {

@@ -27,7 +27,7 @@ class PasswordResetTest {
         assertThatThrownBy(() -> PasswordReset.reset(file, "keeper", "found-again", false, Clock.systemUTC())
                         .toCompletableFuture()
                         .join())
-                .hasMessageContaining("there is no network in the data folder");
+                .hasMessageContaining("there is no network in the data directory");
 
         assertThat(ControllerSystem.holdsLog(file)).isFalse();
     }

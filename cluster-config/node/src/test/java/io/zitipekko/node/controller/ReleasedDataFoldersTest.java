@@ -79,7 +79,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Opens the data folder that each release wrote with {@code packaging/release/data-fixture.sh}. Its certificates and
+ * Opens the data directory that each release wrote with {@code packaging/release/data-fixture.sh}. Its certificates and
  * sessions have expired, so nothing here uses today's time.
  */
 @Timeout(120)

@@ -52,7 +52,7 @@ class StoreComparisonIT {
             assertThat(StoreComparison.between(today, today)).isEmpty();
         }
         assertThatThrownBy(() -> StoreComparison.between(backup, folder))
-                .hasMessageContaining("is not a controller's data folder");
+                .hasMessageContaining("is not a controller's data directory");
     }
 
     private static String create(ManagementClient keeper, String name) {

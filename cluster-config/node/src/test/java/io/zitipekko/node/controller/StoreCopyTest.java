@@ -38,7 +38,7 @@ class StoreCopyTest {
                 .isEqualTo("rwx------");
         assertThatThrownBy(() -> StoreCopy.copy(data, copy)).hasMessageContaining("exists: choose another");
         assertThatThrownBy(() -> StoreCopy.copy(folder.resolve("none"), folder.resolve("x")))
-                .hasMessageContaining("no data folder");
+                .hasMessageContaining("no data directory");
     }
 
     @Test
@@ -47,7 +47,7 @@ class StoreCopyTest {
         Files.writeString(data.resolve("hosts.json"), "{}");
 
         assertThatThrownBy(() -> StoreCopy.copy(data, folder.resolve("copy")))
-                .hasMessageContaining("no network in the data folder");
+                .hasMessageContaining("no network in the data directory");
 
         assertThat(folder.resolve("copy")).doesNotExist();
     }

@@ -76,7 +76,7 @@ class StoreSnapshotsTest {
 
     @Test
     void aPlaceThatCannotBeUsedIsExplained() {
-        assertThatThrownBy(() -> snapshots.take(data + "/inside")).hasMessageContaining("inside the data folder");
+        assertThatThrownBy(() -> snapshots.take(data + "/inside")).hasMessageContaining("inside the data directory");
         assertThatThrownBy(() -> snapshots.take(data.toString())).hasMessageContaining("choose another folder");
         assertThatThrownBy(() -> snapshots.take("a\0b")).hasMessageContaining("path");
         assertThat(snapshots.take("")).as("a failure does not count").isNotEmpty();

@@ -344,7 +344,7 @@ class HighAvailabilityIT {
                         .cluster()
                         .add("n3", address, true)
                         .toCompletableFuture()))
-                .hasMessageContaining("if its data folder is empty, remove it first");
+                .hasMessageContaining("if its data directory is empty, remove it first");
     }
 
     @Test

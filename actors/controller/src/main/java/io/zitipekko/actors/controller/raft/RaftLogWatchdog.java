@@ -91,7 +91,8 @@ final class RaftLogWatchdog implements AutoCloseable {
         boolean hangs = unstored.isPresent() && unstored.equals(last);
         if (hangs) {
             if (!hung) {
-                LOG.warn("disk stalled: data folder '{}' has completed no write for {} s", folder, EVERY.toSeconds());
+                LOG.warn(
+                        "disk stalled: data directory '{}' has completed no write for {} s", folder, EVERY.toSeconds());
             }
             resign.run();
         }
@@ -106,7 +107,7 @@ final class RaftLogWatchdog implements AutoCloseable {
             if (link.members().size() <= 1 && StoreFolder.isGone(folder)) {
                 gone = true;
                 // The open files still take changes, but nobody finds these again.
-                link.failed(new RaftLogException("data folder '" + folder
+                link.failed(new RaftLogException("data directory '" + folder
                         + "' was deleted or moved while this controller was running, so it accepts"
                         + " no changes: stop it, restore the folder or a backup, and restart it"));
                 return;

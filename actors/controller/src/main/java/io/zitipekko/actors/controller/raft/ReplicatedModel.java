@@ -233,7 +233,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
                             && continues(timelineId)
                             && (recovery == null
                                     || recovery.equals(folder.marker().recovery())))) {
-                throw new RaftLogException("it already has a different Raft log: stop it, empty its data folder '"
+                throw new RaftLogException("it already has a different Raft log: stop it, empty its data directory '"
                         + folder.path() + "', and restart it");
             }
             if (own.isEmpty()) {
@@ -268,7 +268,7 @@ public final class ReplicatedModel implements Model, AutoCloseable {
             }
             RaftLogException reason = new RaftLogException(
                     "this controller was removed from the cluster and is exiting. To add it again, empty"
-                            + " its data folder '" + folder.path() + "', start it, and run '" + ProgramName.typed()
+                            + " its data directory '" + folder.path() + "', start it, and run '" + ProgramName.typed()
                             + " agent cluster add' on a cluster member");
             link.failed(reason);
             removal.complete(reason);

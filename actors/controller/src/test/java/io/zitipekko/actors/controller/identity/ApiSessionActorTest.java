@@ -4,23 +4,22 @@ import static io.zitipekko.actors.controller.identity.TestIdentities.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.ApiSessionId;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.SessionId;
 import io.zitipekko.actors.model.type.ApiSessions;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.model.writer.MemberModel;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import io.zitipekko.actors.model.Change;
-import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.id.EntityId;
-import io.zitipekko.actors.model.id.SessionId;
-import io.zitipekko.actors.model.type.Identities;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -159,7 +158,8 @@ class ApiSessionActorTest {
     }
 
     private Change disableClient() {
-        Identity client = model.view().get(Identities.TYPE, new IdentityId("client")).orElseThrow();
+        Identity client =
+                model.view().get(Identities.TYPE, new IdentityId("client")).orElseThrow();
         return Samples.replace(Identities.TYPE, client, client.withDisabled(controller.now.get(), null));
     }
 

@@ -41,7 +41,7 @@ public final class DiskSpace {
     static Optional<RaftLogException> shortage(Path folder, long total, long free) {
         return total <= 0 || free >= NEEDED
                 ? Optional.empty()
-                : Optional.of(new RaftLogException("low disk space: data folder '" + folder + "' has only "
+                : Optional.of(new RaftLogException("low disk space: data directory '" + folder + "' has only "
                         + (free >> 20) + " MB left (needed: " + (ENOUGH >> 20)
                         + " MB): free up space, then restart this controller. No acknowledged change is lost"));
     }

@@ -1,6 +1,6 @@
 package io.zitipekko.actors.controller.raft.folder;
 
-/** How the log came into a data folder. The file {@code network} has these names. */
+/** How the log came into a data directory. The file {@code network} has these names. */
 public enum LogOrigin {
     /** This controller began the log, alone or together with others. */
     BEGUN_HERE,

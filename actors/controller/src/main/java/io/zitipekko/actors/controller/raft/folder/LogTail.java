@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class LogTail {
     /** The way out of a damaged folder. One of several controllers must not go back to older data. */
     public static final String REMEDY =
-            "If this controller is standalone, restore its data folder from a backup; if it is in a"
+            "If this controller is standalone, restore its data directory from a backup; if it is in a"
                     + " cluster, remove it from the cluster, empty the folder, and add it again";
 
     private static final Logger LOG = LoggerFactory.getLogger(LogTail.class);

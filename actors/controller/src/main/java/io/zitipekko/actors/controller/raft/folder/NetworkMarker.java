@@ -12,7 +12,7 @@ import java.util.Properties;
 import java.util.UUID;
 
 /**
- * The file {@code network} of a data folder. It names the network, the node and the history that the folder belongs to.
+ * The file {@code network} of a data directory. It names the network, the node and the history that the folder belongs to.
  */
 public final class NetworkMarker {
     static final String FILE = "network";
@@ -50,7 +50,7 @@ public final class NetworkMarker {
             values.load(new StringReader(Files.readString(folder.resolve(FILE))));
         } catch (NoSuchFileException e) {
             if (Files.exists(folder.resolve("raft"))) {
-                throw new RaftLogException("data folder '" + folder
+                throw new RaftLogException("data directory '" + folder
                         + "' has a Raft log but no 'network' file that identifies its network and node: restore"
                         + " that file, or choose another path");
             }
@@ -63,7 +63,8 @@ public final class NetworkMarker {
         marker.requireSame(NODE, nodeId);
         if (values.getProperty(REMOVED) != null) {
             throw new RaftLogException("controller '" + nodeId
-                    + "' was removed from the cluster: to add it again, empty the data folder '" + folder + "' first");
+                    + "' was removed from the cluster: to add it again, empty the data directory '" + folder
+                    + "' first");
         }
         if (!trustDomain.isEmpty()) {
             // Folders of the first release do not name it.
@@ -114,7 +115,7 @@ public final class NetworkMarker {
     }
 
     /**
-     * Marks a copy of a data folder, because one of several controllers must not go on with it. Does nothing when it has
+     * Marks a copy of a data directory, because one of several controllers must not go on with it. Does nothing when it has
      * no marker.
      */
     public static void markBackup(Path folder) throws IOException {
@@ -196,8 +197,8 @@ public final class NetworkMarker {
         String found = values.getProperty(key, "");
         if (!found.equals(expected)) {
             String owner = key.replace('-', ' ');
-            throw new RaftLogException("data folder '" + folder + "' belongs to " + owner + " '" + found + "', not to '"
-                    + expected + "': " + remedy(key, found));
+            throw new RaftLogException("data directory '" + folder + "' belongs to " + owner + " '" + found
+                    + "', not to '" + expected + "': " + remedy(key, found));
         }
     }
 
@@ -219,7 +220,7 @@ public final class NetworkMarker {
         try {
             write();
         } catch (IOException e) {
-            throw new RaftLogException("data folder '" + folder + "' cannot be written: " + e, e);
+            throw new RaftLogException("data directory '" + folder + "' cannot be written: " + e, e);
         }
     }
 

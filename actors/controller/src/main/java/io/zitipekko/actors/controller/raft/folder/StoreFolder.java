@@ -108,10 +108,10 @@ public final class StoreFolder implements AutoCloseable {
             }
             return folder.toRealPath();
         } catch (FileAlreadyExistsException e) {
-            throw new RaftLogException("data folder '" + folder + "' is not a folder: choose another path", e);
+            throw new RaftLogException("data directory '" + folder + "' is not a folder: choose another path", e);
         } catch (IOException e) {
             throw new RaftLogException(
-                    "data folder '" + folder + "' cannot be created (" + Explanation.of(e)
+                    "data directory '" + folder + "' cannot be created (" + Explanation.of(e)
                             + "): check its permissions, or choose another path",
                     e);
         }
@@ -148,11 +148,11 @@ public final class StoreFolder implements AutoCloseable {
         try {
             if (isOpenToOthers(real)) {
                 LOG.warn(
-                        "other users of this machine can read the tokens and secrets in the data folder: run chmod 700 {}",
+                        "other users of this machine can read the tokens and secrets in the data directory: run chmod 700 {}",
                         real);
             }
         } catch (IOException e) {
-            LOG.warn("cannot check the permissions of data folder {}: {}", real, Explanation.of(e));
+            LOG.warn("cannot check the permissions of data directory {}: {}", real, Explanation.of(e));
         }
     }
 
@@ -162,7 +162,7 @@ public final class StoreFolder implements AutoCloseable {
             lockFile = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException e) {
             throw new RaftLogException(
-                    "data folder '" + folder + "' cannot be written (" + Explanation.of(e)
+                    "data directory '" + folder + "' cannot be written (" + Explanation.of(e)
                             + "): give this user write access, or choose another path",
                     e);
         }
@@ -175,7 +175,7 @@ public final class StoreFolder implements AutoCloseable {
         } catch (IOException e) {
             closeQuietly(lockFile, e);
             throw new RaftLogException(
-                    "data folder '" + folder + "' cannot be used (" + Explanation.of(e)
+                    "data directory '" + folder + "' cannot be used (" + Explanation.of(e)
                             + "): check the disk, or choose another path",
                     e);
         }
@@ -190,7 +190,7 @@ public final class StoreFolder implements AutoCloseable {
     }
 
     private static RaftLogException inUse(Path folder) {
-        return new RaftLogException("data folder '" + folder
+        return new RaftLogException("data directory '" + folder
                 + "' is in use by another running controller: stop that one, or choose another path");
     }
 
@@ -223,7 +223,7 @@ public final class StoreFolder implements AutoCloseable {
     }
 
     public UUID requireLogId() {
-        return logId().orElseThrow(() -> new IllegalStateException("data folder '" + folder + "' has no Raft log"));
+        return logId().orElseThrow(() -> new IllegalStateException("data directory '" + folder + "' has no Raft log"));
     }
 
     public Path path() {
@@ -241,7 +241,7 @@ public final class StoreFolder implements AutoCloseable {
             lockFile.close();
         } catch (IOException e) {
             // The lock ends with the process at the latest. A user can do nothing about this failure.
-            throw new RaftLogException("data folder '" + folder + "' cannot be released: " + Explanation.of(e), e);
+            throw new RaftLogException("data directory '" + folder + "' cannot be released: " + Explanation.of(e), e);
         } finally {
             HELD.remove(held);
         }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The newest change that other controllers have heard from this one's name. A starting controller asks for it, because its
- * data folder may be an old copy, or another machine may have got its name.
+ * data directory may be an old copy, or another machine may have got its name.
  */
 public final class LastHeard {
     private static final Logger LOG = LoggerFactory.getLogger(LastHeard.class);

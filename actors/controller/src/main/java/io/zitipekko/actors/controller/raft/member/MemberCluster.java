@@ -375,7 +375,7 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
             differs = true;
             LOG.error(
                     "model divergence: this controller's model differs from the leader's at index {}:"
-                            + " stop this controller, remove it from the cluster, empty its data folder and add it"
+                            + " stop this controller, remove it from the cluster, empty its data directory and add it"
                             + " again",
                     newest.index());
         }

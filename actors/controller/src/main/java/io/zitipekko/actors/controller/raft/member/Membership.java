@@ -378,7 +378,7 @@ final class Membership {
                 () -> new ModelException(
                         ModelException.Kind.INVALID,
                         "controller '" + nodeId
-                                + "' is already a member, but has no data or is unreachable: if its data folder is"
+                                + "' is already a member, but has no data or is unreachable: if its data directory is"
                                 + " empty, remove it first"),
                 REPORTS);
     }

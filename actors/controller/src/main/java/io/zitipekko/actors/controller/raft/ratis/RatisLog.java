@@ -192,7 +192,7 @@ public final class RatisLog implements ReplicatedLog {
                     + "' was lost, for example to a full disk: if this controller is standalone, run '"
                     + ProgramName.typed()
                     + " ops cluster recover' with its config file; otherwise remove it from the cluster, empty its"
-                    + " data folder, and add it again");
+                    + " data directory, and add it again");
         }
         members.delete();
     }

@@ -51,7 +51,7 @@ final class ReturningMember {
     }
 
     private static RaftLogException old(StoreFolder folder, String fault) {
-        return new RaftLogException("data folder '" + folder.path() + "' " + fault
+        return new RaftLogException("data directory '" + folder.path() + "' " + fault
                 + ", and this controller is part of an HA cluster: starting it with stale data could lose changes."
                 + " If another machine now has this controller's name, leave this one off. Otherwise remove this"
                 + " controller from the cluster, empty the folder, and add it again. To restore the whole cluster"

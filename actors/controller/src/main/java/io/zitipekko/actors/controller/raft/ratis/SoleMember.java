@@ -86,7 +86,7 @@ public final class SoleMember {
         StoreFolder folder = StoreFolder.open(dataDir, trustDomain, nodeId);
         if (folder.logId().isEmpty()) {
             folder.close();
-            throw new RaftLogException("data folder '" + dataDir + "' has no Raft log: there is nothing to recover");
+            throw new RaftLogException("data directory '" + dataDir + "' has no Raft log: there is nothing to recover");
         }
         return folder;
     }

@@ -59,7 +59,7 @@ public final class StoredModel {
                 .filter(Files::isDirectory)
                 .toList();
         if (logs.size() != 1) {
-            throw new RaftLogException("'" + dataDir + "' is not a controller's data folder: it has " + logs.size()
+            throw new RaftLogException("'" + dataDir + "' is not a controller's data directory: it has " + logs.size()
                     + " Raft logs (expected: 1)");
         }
         return logs.get(0);
