@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -244,7 +245,7 @@ public final class OwnEntry extends AbstractBehavior<OwnEntry.Command> {
                 name(served),
                 clusterAddress,
                 settings.control().advertise().toString(),
-                settings.edgeApi().apiAddresses(),
+                new TreeMap<>(settings.edgeApi().apiAddresses()),
                 certificates,
                 settings.version().release(),
                 settings.preferredLeader());
