@@ -68,6 +68,7 @@
     <zxing.version>3.5.4</zxing.version>
     <nimbus.oidc.version>11.39</nimbus.oidc.version>
     <antlr.version>4.13.2</antlr.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.boot4.version>4.2.0</spring.boot4.version>
@@ -121,6 +122,7 @@
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-controller</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tunneler</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-sdk</artifactId><version>${project.version}</version></dependency>
@@ -131,6 +133,7 @@
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-fleet</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-controller</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tunneler</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
@@ -199,6 +202,7 @@
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>${jazzer.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>${jimfs.version}</version></dependency>
+      <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <!-- Pins that make the dependencies converge. -->

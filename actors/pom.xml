@@ -3,12 +3,13 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-actors</artifactId>
-  <name>ziti-pekko actors: the logic of controller and router</name>
+  <name>ziti-pekko actors: the logic of controller, router and tunneler</name>
   <packaging>pom</packaging>
   <modules>
     <module>model</module>
     <module>fleet</module>
     <module>controller</module>
+    <module>tunneler</module>
     <module>router</module>
     <module>cluster-tests</module>
   </modules>
