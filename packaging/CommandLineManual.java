@@ -1,15 +1,12 @@
+import io.zitipekko.command.CompletionScripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,7 +32,7 @@ public final class CommandLineManual {
     }
 
     public static void main(String[] args) throws Exception {
-        CommandLine line = new CommandLine(Class.forName(args[0]));
+        CommandLine line = (CommandLine) Class.forName(args[0]).getMethod("commandLine").invoke(null);
         CommandLineManual manual = new CommandLineManual(line.getCommandSpec(), args[1], args[2]);
         Path folder = Path.of(args[3]);
         Path pages = Files.createDirectories(folder.resolve("man/man1"));
@@ -44,9 +41,10 @@ public final class CommandLineManual {
             write(pages.resolve(manual.name + "-" + command.name() + ".1"), manual.page(command));
         }
         Path completions = Files.createDirectories(folder.resolve("completion"));
-        write(completions.resolve(manual.name + ".bash"), AutoComplete.bash(manual.name, line));
-        write(completions.resolve("_" + manual.name), manual.zsh());
-        write(completions.resolve(manual.name + ".fish"), manual.fish());
+        CompletionScripts scripts = new CompletionScripts(manual.program);
+        write(completions.resolve(manual.name + ".bash"), scripts.of("bash"));
+        write(completions.resolve("_" + manual.name), scripts.of("zsh"));
+        write(completions.resolve(manual.name + ".fish"), scripts.of("fish"));
     }
 
     private static void write(Path file, String text) throws IOException {
@@ -170,95 +168,7 @@ public final class CommandLineManual {
         return Ansi.OFF.string(marked).replace("%n", "\n").replace("%%", "%");
     }
 
-    // ---- completions
-
-    private String zsh() {
-        StringBuilder out =
-                new StringBuilder("#compdef " + name + "\n# Completes commands and options; other words are files.\n");
-        out.append("local word at= ; local -a found\nfor word in ${words[2,CURRENT-1]}; do\n  case \"$at $word\" in\n");
-        out.append("    ")
-                .append(paths().stream().map(p -> "' " + p + "'").collect(Collectors.joining(" | ")))
-                .append(") at=\"$at $word\" ;;\n");
-        out.append("  esac\ndone\ncase \"$at\" in\n");
-        each(command -> {
-            String at = below(command);
-            out.append("  '").append(at.isEmpty() ? "" : " " + at).append("') found=(");
-            words(command).forEach((word, about) -> out.append("\n    ").append(quoted(word + ":" + about)));
-            out.append(") ;;\n");
-        });
-        return out.append("esac\n_describe 'command or option' found || _files\n")
-                .toString();
-    }
-
-    private String fish() {
-        String function = "__" + name.replace('-', '_') + "_at";
-        StringBuilder out = new StringBuilder(
-                "# Completes commands and options; other words are files.\nfunction " + function + "\n    set -l at\n");
-        out.append("    for word in (commandline -opc)[2..-1]\n        switch \"$at $word\"\n            case ");
-        out.append(paths().stream().map(p -> "' " + p + "'").collect(Collectors.joining(" ")));
-        out.append("\n                set at \"$at $word\"\n        end\n    end\n    test \"$at\" = \"$argv\"\nend\n");
-        each(command -> {
-            String at = below(command);
-            String condition = " -n \"" + function + " '" + (at.isEmpty() ? "" : " " + at) + "'\"";
-            if (!subcommands(command).isEmpty()) {
-                out.append("complete -c ").append(name).append(condition).append(" -f\n");
-            }
-            words(command).forEach((word, about) -> out.append("complete -c ")
-                    .append(name)
-                    .append(condition)
-                    .append(
-                            word.startsWith("--")
-                                    ? " -l " + word.substring(2)
-                                    : word.startsWith("-") ? " -s " + word.substring(1) : " -a " + word)
-                    .append(" -d ")
-                    .append(quotedForFish(about))
-                    .append('\n'));
-        });
-        return out.toString();
-    }
-
-    /** Subcommands and options after a command, with the first sentence about each. */
-    private static TreeMap<String, String> words(CommandSpec command) {
-        TreeMap<String, String> words = new TreeMap<>();
-        subcommands(command)
-                .forEach(each ->
-                        words.put(each.name(), sentence(each.usageMessage().description())));
-        visible(command).forEach(option -> Arrays.stream(option.names())
-                .forEach(n -> words.put(n, sentence(option.description()))));
-        return words;
-    }
-
-    private static String sentence(String... description) {
-        return plain(String.join(" ", description))
-                .replace('\n', ' ')
-                .replaceAll("\\.( .*)?$", "")
-                .replaceAll("[:`$\"\\\\]", " ");
-    }
-
-    private static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
-    }
-
-    private static String quotedForFish(String word) {
-        return "'" + word.replace("'", "\\'") + "'";
-    }
-
     // ---- the commands
-
-    private List<String> paths() {
-        List<String> all = new ArrayList<>();
-        each(command -> {
-            if (command != program) {
-                all.add(below(command));
-            }
-        });
-        return all;
-    }
-
-    private void each(Consumer<CommandSpec> action) {
-        action.accept(program);
-        below(program, action);
-    }
 
     private static void below(CommandSpec command, Consumer<CommandSpec> action) {
         subcommands(command).forEach(each -> {
@@ -292,10 +202,5 @@ public final class CommandLineManual {
 
     private static String path(CommandSpec command) {
         return command.qualifiedName(" ");
-    }
-
-    /** The path of a command without the program's name. */
-    private static String below(CommandSpec command) {
-        return Stream.of(path(command).split(" ")).skip(1).collect(Collectors.joining(" "));
     }
 }

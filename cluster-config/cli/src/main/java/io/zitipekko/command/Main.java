@@ -20,6 +20,7 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.version.ProductVersion;
 import java.security.Security;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,22 +33,24 @@ import picocli.CommandLine.Command;
         // Gives every command the option --help.
         scope = CommandLine.ScopeType.INHERIT,
         versionProvider = Main.Version.class,
-        synopsisSubcommandLabel = "COMMAND",
-        subcommands = {
-            QuickstartCommand.class,
-            ControllerCommand.class,
-            RouterCommand.class,
-            PkiCommand.class,
-            CreateFileCommand.class,
-            EdgeCommand.class,
-            FabricCommand.class,
-            EnrollCommand.class,
-            ProxyCommand.class,
-            HostCommand.class,
-            AgentCommand.class,
-            OpsCommand.class,
-            BenchCommand.class
-        })
+        synopsisSubcommandLabel = "COMMAND")
+@Subcommands({
+    QuickstartCommand.class,
+    ControllerCommand.class,
+    RouterCommand.class,
+    PkiCommand.class,
+    CreateFileCommand.class,
+    EdgeCommand.class,
+    FabricCommand.class,
+    EnrollCommand.class,
+    ProxyCommand.class,
+    HostCommand.class,
+    AgentCommand.class,
+    OpsCommand.class,
+    BenchCommand.class,
+    CompletionCommand.class,
+    VersionCommand.class
+})
 public final class Main {
     /** Extensions of the ClientHello that the JDK leaves alone. It reads this property at its first use of TLS. */
     private static final String SERVER_EXTENSIONS = "jdk.tls.server.disableExtensions";
@@ -56,19 +59,6 @@ public final class Main {
     private static final String NAMES_REMEMBERED = "networkaddress.cache.ttl";
 
     private Main() {}
-
-    /**
-     * The same program with the commands that run nodes only. To read all commands takes a second at a start, because
-     * picocli looks at every field of every command, and its classes cannot be in the JVM's archive.
-     */
-    @Command(
-            name = "ziti-pekko",
-            mixinStandardHelpOptions = true,
-            scope = CommandLine.ScopeType.INHERIT,
-            versionProvider = Main.Version.class,
-            synopsisSubcommandLabel = "COMMAND",
-            subcommands = {ControllerCommand.class, RouterCommand.class})
-    private static final class Nodes {}
 
     /** What {@code --version} prints. */
     static final class Version implements CommandLine.IVersionProvider {
@@ -106,7 +96,7 @@ public final class Main {
         if (usesProxyOfEnvironment(args)) {
             EnvironmentProxy.install(System.getenv());
         }
-        int code = (node ? nodes() : commandLine()).execute(args);
+        int code = commandLineFor(args).execute(args);
         if (code != 0) {
             System.exit(code);
         }
@@ -126,17 +116,18 @@ public final class Main {
         return Arrays.stream(args).anyMatch(Set.of("-v", "--verbose")::contains);
     }
 
-    static CommandLine commandLine() {
-        return commandLine(new Main());
+    /** All commands, for the manual and for completion. */
+    public static CommandLine commandLine() {
+        return configured(CommandTree.of(Main.class, null));
     }
 
-    /** The commands that run nodes; each is the same as in {@link #commandLine()}. */
-    static CommandLine nodes() {
-        return commandLine(new Nodes());
+    /** Only the commands that these arguments need. */
+    static CommandLine commandLineFor(String... args) {
+        return configured(CommandTree.of(Main.class, List.of(args)));
     }
 
-    private static CommandLine commandLine(Object program) {
-        CommandLine line = new CommandLine(program)
+    private static CommandLine configured(CommandLine tree) {
+        CommandLine line = tree
                 // '@r1' selects an entity in a policy. Picocli must not read arguments from a file 'r1' instead.
                 .setExpandAtFiles(false)
                 // A password may begin with '-'.
@@ -146,6 +137,7 @@ public final class Main {
                     return new WrongArguments().handleParseException(e, args);
                 });
         OptionAliases.addTo(line);
+        CommandGroups.addTo(line);
         line.setExecutionStrategy(parsed -> {
             parsed.asCommandLineList().forEach(LogOptions::apply);
             try {
@@ -156,7 +148,7 @@ public final class Main {
             return new CommandLine.RunLast().execute(parsed);
         });
         line.setExecutionExceptionHandler((e, command, parsed) -> {
-            command.getErr().println("ziti-pekko: " + Explanation.of(e));
+            command.getErr().println("ziti-pekko: " + TerminalText.lines(Explanation.of(e)));
             if (System.getenv("ZITI_PEKKO_DEBUG") != null) {
                 e.printStackTrace();
             }

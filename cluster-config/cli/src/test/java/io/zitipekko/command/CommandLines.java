@@ -14,13 +14,15 @@ public final class CommandLines {
 
     /** The exit code. */
     public static int run(String... words) {
-        return Main.commandLine().execute(words);
+        return Main.commandLineFor(words).execute(words);
     }
 
     /** The error message of a command that fails. */
     public static String refusal(String... words) {
         StringWriter message = new StringWriter();
-        int code = Main.commandLine().setErr(new PrintWriter(message, true)).execute(words);
+        int code = Main.commandLineFor(words)
+                .setErr(new PrintWriter(message, true))
+                .execute(words);
         assertThat(code).as(String.join(" ", words)).isNotZero();
         return message.toString();
     }

@@ -15,30 +15,42 @@ import picocli.CommandLine;
 
 class MainIT {
     @Test
-    void everyCommandAnswersHelp() {
+    void everyCommandHasTheSameHelpWithoutTheOthers() {
         answersHelp(Main.commandLine(), "");
     }
 
-    private static void answersHelp(CommandLine command, String path) {
-        command.getSubcommands().forEach((name, sub) -> {
-            String words = path.isEmpty() ? name : path + " " + name;
-            StringWriter out = new StringWriter();
-            CommandLine fresh = Main.commandLine().setOut(new PrintWriter(out));
+    private static void answersHelp(CommandLine amongAll, String path) {
+        String[] words = (path + "--help").split(" ");
+        StringWriter out = new StringWriter();
+        int code = Main.commandLineFor(words).setOut(new PrintWriter(out)).execute(words);
 
-            int code = fresh.execute((words + " --help").split(" "));
-
-            assertThat(code).as(words).isZero();
-            assertThat(out.toString())
-                    .as(words)
-                    .contains("Usage: " + sub.getCommandSpec().qualifiedName());
-            answersHelp(sub, words);
-        });
+        assertThat(code).as(path).isZero();
+        assertThat(out.toString())
+                .as(path)
+                .contains("Usage: " + amongAll.getCommandSpec().qualifiedName())
+                .isEqualTo(amongAll.getUsageMessage());
+        amongAll.getSubcommands().forEach((name, sub) -> answersHelp(sub, path + name + " "));
     }
 
     @Test
-    void commandsOfNodesAreTheSameWithoutTheOthers() {
-        assertThat(Main.nodes().getSubcommands()).containsOnlyKeys("controller", "router");
-        same(Main.nodes(), Main.commandLine());
+    void aCommandStartsWithoutReadingTheOthers() {
+        CommandLine program = Main.commandLineFor("edge", "create", "service", "login");
+
+        assertThat(program.getSubcommands()).containsOnlyKeys("edge");
+        assertThat(program.getSubcommands().get("edge").getSubcommands()).containsOnlyKeys("create");
+    }
+
+    @Test
+    void theHelpListsEveryCommandAndStartsWithThoseForNewcomers() {
+        CommandLine program = Main.commandLineFor("--help");
+
+        String help = program.getUsageMessage();
+
+        assertThat(help)
+                .containsSubsequence("Get started:", "  quickstart ", "  edge ", "Other commands:", "  version ");
+        program.getSubcommands().values().stream()
+                .filter(command -> !command.getCommandSpec().usageMessage().hidden())
+                .forEach(command -> assertThat(help).containsOnlyOnce("\n  " + command.getCommandName() + " "));
     }
 
     @Test
@@ -47,16 +59,6 @@ class MainIT {
 
         assertThat(Security.getProperty("networkaddress.cache.ttl")).isEqualTo("1");
         assertThat(Security.getProperty("networkaddress.cache.negative.ttl")).isEqualTo("1");
-    }
-
-    private static void same(CommandLine alone, CommandLine amongAll) {
-        alone.getSubcommands().forEach((name, sub) -> {
-            CommandLine other = amongAll.getSubcommands().get(name);
-            assertThat(sub.getUsageMessage()).isEqualTo(other.getUsageMessage());
-            assertThat(sub.getSubcommands())
-                    .containsOnlyKeys(other.getSubcommands().keySet());
-            same(sub, other);
-        });
     }
 
     @Test
@@ -112,13 +114,14 @@ class MainIT {
 
     private static String failure(String... words) {
         StringWriter err = new StringWriter();
-        assertThat(Main.nodes().setErr(new PrintWriter(err)).execute(words)).isEqualTo(1);
+        assertThat(Main.commandLineFor(words).setErr(new PrintWriter(err)).execute(words))
+                .isEqualTo(1);
         return err.toString();
     }
 
     private static String refused(String... words) {
         StringWriter err = new StringWriter();
-        assertThat(Main.commandLine().setErr(new PrintWriter(err)).execute(words))
+        assertThat(Main.commandLineFor(words).setErr(new PrintWriter(err)).execute(words))
                 .isEqualTo(2);
         return err.toString();
     }

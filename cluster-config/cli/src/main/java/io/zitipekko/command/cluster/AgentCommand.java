@@ -2,6 +2,7 @@ package io.zitipekko.command.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.logging.SetLogLevelCommand;
 import io.zitipekko.node.agent.AgentFolder;
 import io.zitipekko.node.agent.AgentSocket;
@@ -14,17 +15,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code agent …}: asks a node that runs on this machine as the same user. Needs no login. */
-@Command(
-        name = "agent",
-        description = "Manage a node that runs on this machine. Needs no login.",
-        subcommands = {AgentCommand.Cluster.class, SetLogLevelCommand.class})
+@Command(name = "agent", description = "Manage a node that runs on this machine. Needs no login.")
+@Subcommands({AgentCommand.Cluster.class, SetLogLevelCommand.class})
 public final class AgentCommand {
     private AgentCommand() {}
 
-    @Command(
-            name = "cluster",
-            description = "Initialize an HA cluster and manage its members.",
-            subcommands = {Init.class, Add.class, Remove.class, ListMembers.class, Transfer.class})
+    @Command(name = "cluster", description = "Initialize an HA cluster and manage its members.")
+    @Subcommands({Init.class, Add.class, Remove.class, ListMembers.class, Transfer.class})
     static final class Cluster {}
 
     /** A command that sends one call. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
@@ -20,14 +21,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ops cluster …}: the controllers of a network, over the API with the saved log-in. */
-@Command(name = "ops", description = "Operate the controller cluster.", subcommands = OpsCommand.Cluster.class)
+@Command(name = "ops", description = "Operate the controller cluster.")
+@Subcommands(OpsCommand.Cluster.class)
 public final class OpsCommand {
     private OpsCommand() {}
 
     @Command(
             name = "cluster",
-            description = "Manage the members of an HA cluster. All but 'recover' need 'edge login' first.",
-            subcommands = {Add.class, Remove.class, ListMembers.class, Transfer.class, Recover.class})
+            description = "Manage the members of an HA cluster. All but 'recover' need 'edge login' first.")
+    @Subcommands({Add.class, Remove.class, ListMembers.class, Transfer.class, Recover.class})
     static final class Cluster {}
 
     private static JsonNode send(String method, String operation, @Nullable ObjectNode body) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.RoleAttributes;
+import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.access.AuthPolicyCommands;
 import io.zitipekko.command.edge.access.AuthenticatorCommands;
 import io.zitipekko.command.edge.access.CaCommands;
@@ -19,28 +20,26 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code edge create KIND …}. Each kind has its own class, with the options of OpenZiti's command line. */
-@Command(
-        name = "create",
-        description = "Create an entity.",
-        subcommands = {
-            CreateIdentity.class,
-            CreateCommand.EdgeRouter.class,
-            CreateCommand.TransitRouter.class,
-            CreateCommand.Service.class,
-            CreateCommand.Config.class,
-            CreateCommand.ConfigType.class,
-            CreatePolicy.OfServices.class,
-            CreatePolicy.OfEdgeRouters.class,
-            CreatePolicy.OfServicesAtEdgeRouters.class,
-            CreateCommand.Terminator.class,
-            AuthPolicyCommands.Create.class,
-            SignerCommands.Create.class,
-            PostureCheckCreation.class,
-            CaCommands.Create.class,
-            AuthenticatorCommands.Create.class,
-            EnrollmentCommands.Create.class,
-            RevocationCommands.Create.class
-        })
+@Command(name = "create", description = "Create an entity.")
+@Subcommands({
+    CreateIdentity.class,
+    CreateCommand.EdgeRouter.class,
+    CreateCommand.TransitRouter.class,
+    CreateCommand.Service.class,
+    CreateCommand.Config.class,
+    CreateCommand.ConfigType.class,
+    CreatePolicy.OfServices.class,
+    CreatePolicy.OfEdgeRouters.class,
+    CreatePolicy.OfServicesAtEdgeRouters.class,
+    CreateCommand.Terminator.class,
+    AuthPolicyCommands.Create.class,
+    SignerCommands.Create.class,
+    PostureCheckCreation.class,
+    CaCommands.Create.class,
+    AuthenticatorCommands.Create.class,
+    EnrollmentCommands.Create.class,
+    RevocationCommands.Create.class
+})
 final class CreateCommand {
     private CreateCommand() {}
 

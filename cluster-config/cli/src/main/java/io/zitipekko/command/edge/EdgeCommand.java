@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.application.EnrollCommand;
 import io.zitipekko.command.edge.access.CaCommands;
@@ -26,21 +27,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code edge …}: administers a network through the management API. */
-@Command(
-        name = "edge",
-        description = "Manage identities, services, policies and other entities.",
-        subcommands = {
-            LoginCommand.class,
-            LogoutCommand.class,
-            EnrollCommand.class,
-            EnrollmentCommands.Again.class,
-            EdgeCommand.ListEntities.class,
-            CreateCommand.class,
-            UpdateCommand.class,
-            CaCommands.VerifyCommand.class,
-            EdgeCommand.Delete.class,
-            PolicyAdvisorCommand.class
-        })
+@Command(name = "edge", description = "Manage identities, services, policies and other entities.")
+@Subcommands({
+    LoginCommand.class,
+    LogoutCommand.class,
+    EnrollCommand.class,
+    EnrollmentCommands.Again.class,
+    EdgeCommand.ListEntities.class,
+    CreateCommand.class,
+    UpdateCommand.class,
+    CaCommands.VerifyCommand.class,
+    EdgeCommand.Delete.class,
+    PolicyAdvisorCommand.class
+})
 public final class EdgeCommand {
     private EdgeCommand() {}
 

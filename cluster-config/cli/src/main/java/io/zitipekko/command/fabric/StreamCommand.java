@@ -3,6 +3,7 @@ package io.zitipekko.command.fabric;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementChannel;
@@ -17,7 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code fabric stream events}. */
-@Command(name = "stream", description = "Stream events from the controller.", subcommands = StreamCommand.Events.class)
+@Command(name = "stream", description = "Stream events from the controller.")
+@Subcommands(StreamCommand.Events.class)
 public final class StreamCommand {
     private StreamCommand() {}
 

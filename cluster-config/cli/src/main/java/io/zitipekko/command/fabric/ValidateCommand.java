@@ -1,6 +1,7 @@
 package io.zitipekko.command.fabric;
 
 import com.google.protobuf.MessageLite;
+import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementChannel;
 import io.zitipekko.transport.channel.Message;
@@ -23,16 +24,16 @@ import picocli.CommandLine.Parameters;
 /** {@code fabric validate …}. The names are OpenZiti's. Exits with 1 if controller and routers disagree. */
 @Command(
         name = "validate",
-        description = "Check that the controller and its routers agree. Exits with 1 if they do not.",
-        subcommands = {
-            ValidateCommand.Circuits.class,
-            ValidateCommand.Links.class,
-            ValidateCommand.SdkTerminators.class,
-            ValidateCommand.TunnelTerminators.class,
-            ValidateCommand.DataModel.class,
-            ValidateCommand.Connections.class,
-            ValidateTerminators.class
-        })
+        description = "Check that the controller and its routers agree. Exits with 1 if they do not.")
+@Subcommands({
+    ValidateCommand.Circuits.class,
+    ValidateCommand.Links.class,
+    ValidateCommand.SdkTerminators.class,
+    ValidateCommand.TunnelTerminators.class,
+    ValidateCommand.DataModel.class,
+    ValidateCommand.Connections.class,
+    ValidateTerminators.class
+})
 public final class ValidateCommand {
     private ValidateCommand() {}
 

@@ -1,5 +1,6 @@
 package io.zitipekko.command.pki;
 
+import io.zitipekko.command.Subcommands;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.SpiffeId;
@@ -12,15 +13,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code pki create root|intermediate|server|client|node} and {@code pki renew}: the certificates of a network. */
-@Command(
-        name = "pki",
-        description = "Create and renew CAs and certificates.",
-        subcommands = {PkiCommand.Create.class, RenewCommand.class})
+@Command(name = "pki", description = "Create and renew CAs and certificates.")
+@Subcommands({PkiCommand.Create.class, RenewCommand.class})
 public final class PkiCommand {
-    @Command(
-            name = "create",
-            description = "Create a CA or a certificate.",
-            subcommands = {Root.class, Intermediate.class, Server.class, Client.class, Node.class})
+    @Command(name = "create", description = "Create a CA or a certificate.")
+    @Subcommands({Root.class, Intermediate.class, Server.class, Client.class, Node.class})
     static final class Create {}
 
     static final class Where {

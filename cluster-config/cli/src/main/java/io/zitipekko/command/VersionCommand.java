@@ -1,0 +1,24 @@
+package io.zitipekko.command;
+
+import io.zitipekko.version.ProductVersion;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code version}. */
+@Command(name = "version", description = "Print the version of this program.")
+final class VersionCommand implements Runnable {
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "Also print the OpenZiti version that it is compatible with, Java and the system.")
+    boolean verbose;
+
+    @Override
+    public void run() {
+        System.out.println("ziti-pekko " + ProductVersion.OWN);
+        if (verbose) {
+            System.out.println("compatible with OpenZiti " + ProductVersion.COMPATIBLE_WITH);
+            System.out.println("Java " + Runtime.version() + " on " + System.getProperty("os.name") + " "
+                    + System.getProperty("os.arch"));
+        }
+    }
+}
