@@ -23,6 +23,8 @@ import io.zitipekko.sdk.session.RenewedCertificates;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.SessionListener;
 import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.watch.ServiceChanges;
+import io.zitipekko.sdk.watch.Watches;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.TrustAnchors;
@@ -44,6 +46,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -74,6 +77,7 @@ public final class ZitiContext {
     private final ServiceCatalog catalog;
     private final PostureReporter posture;
     private final Dialer dialer;
+    private final Watches watches;
     private final ControllerClient client;
     private final Consumer<List<URI>> controllers;
     private final Set<ServiceBinding> hosted = ConcurrentHashMap.newKeySet();
@@ -105,9 +109,11 @@ public final class ZitiContext {
                 anchors,
                 options.withLogin(options.login().withCodes(codes)),
                 new Session());
-        this.catalog = new ServiceCatalog(client, keeper);
+        this.catalog = new ServiceCatalog(client, keeper, channels.peers()::routers);
         this.posture = new PostureReporter(system, client, keeper, codes, options.clock());
         this.dialer = new Dialer(keeper, catalog, channels, posture);
+        this.watches = new Watches(system, keeper, catalog, channels);
+        channels.peers().controllers(client.controllers());
     }
 
     /** Passes new sessions and tokens to the other parts of this context. */
@@ -128,6 +134,7 @@ public final class ZitiContext {
 
         private void discover(ApiSession session) {
             client.presentControllers(session.token()).thenAcceptAsync(present -> {
+                channels.peers().controllers(client.controllers());
                 if (!present.isEmpty()) {
                     controllers.accept(present);
                 }
@@ -460,6 +467,25 @@ public final class ZitiContext {
     }
 
     /**
+     * Follows the services that this identity may dial or bind. The first element has all of them, and a further one
+     * follows each change. A slow reader gets the latest state, with all changes since its last element.
+     *
+     * <p>With a router that offers service subscriptions, a change arrives within a second. Otherwise the context polls a
+     * controller, every 15 seconds at the latest. It does neither while no such stream runs.
+     *
+     * @param configTypes names of config types, such as {@code intercept.v1}; empty for those of the identity file
+     * @return a source that completes when this context closes. It never fails: while no controller answers, it retries
+     *     and the log has the reason
+     */
+    public Source<ServiceChanges, NotUsed> serviceChanges(Collection<String> configTypes) {
+        return watches.services(configTypes);
+    }
+
+    TunnelerView tunnelerView() {
+        return new TunnelerView(watches, channels.peers());
+    }
+
+    /**
      * One service by its name. Asks a controller each time.
      *
      * @return empty when there is no such service or this identity may not use it; fails when no controller can answer
@@ -503,6 +529,24 @@ public final class ZitiContext {
     public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoingConnection(
             String service, DialOptions dialOptions) {
         return dialer.outgoingConnection(service, dialOptions);
+    }
+
+    /** Dials a service with {@link DialOptions#DEFAULTS}, see {@link #outgoingDatagrams(String, DialOptions)}. */
+    public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoingDatagrams(String service) {
+        return outgoingDatagrams(service, DialOptions.DEFAULTS);
+    }
+
+    /**
+     * Like {@link #outgoingConnection(String, DialOptions)}, but each element is one datagram, and is never split or
+     * merged. The host uses {@link IncomingConnection#datagrams}, or is a tunneler that forwards UDP. Datagrams arrive in
+     * order, and none is lost in the overlay: the flow back-pressures instead.
+     *
+     * <p>Empty datagrams are dropped. One of more than 65,507 bytes fails the stream with {@link
+     * IllegalArgumentException}.
+     */
+    public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoingDatagrams(
+            String service, DialOptions dialOptions) {
+        return dialer.outgoingDatagrams(service, dialOptions);
     }
 
     /** Hosts a service with {@link BindOptions#DEFAULTS}, see {@link #bind(String, BindOptions)}. */
@@ -551,6 +595,7 @@ public final class ZitiContext {
             running.close();
         }
         posture.close();
+        watches.close();
         // Routers would send further clients during the wait, and these would lose their connections at its end.
         List.copyOf(hosted).forEach(ServiceBinding::unbind);
         return channels.close().thenCompose(nothing -> keeper.close()).thenApply(nothing -> Done.getInstance());

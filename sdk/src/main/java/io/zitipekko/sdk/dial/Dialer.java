@@ -16,6 +16,8 @@ import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.edge.EdgeConnection;
 import io.zitipekko.sdk.edge.EdgeConnectionFlow;
+import io.zitipekko.sdk.edge.Framing;
+import io.zitipekko.sdk.edge.OpenConnection;
 import io.zitipekko.sdk.edge.Refusals;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.ServiceSession;
@@ -39,8 +41,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ public final class Dialer {
     /** Routers receive new policies and posture data with a short delay. */
     private static final Executor A_MOMENT_LATER = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
 
-    private record Dialed(OutgoingConnection connection, Flow<ByteString, ByteString, NotUsed> flow) {}
+    private record Dialed(OutgoingConnection connection, OpenConnection open) {}
 
     /** @param session permission to dial; empty when the router checks the permission itself */
     private record Route(EdgeChannel channel, ApiSession apiSession, Optional<ServiceSession> session) {}
@@ -82,16 +82,19 @@ public final class Dialer {
     /** A flow that dials the service at each materialization. */
     public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoingConnection(
             String service, DialOptions options) {
-        return Flow.fromMaterializer((materializer, attributes) -> {
-                    CompletionStage<Dialed> dialed = dial(service, options, true);
-                    // When the stream is cancelled during the dial, wait for the end of the dial, so that the
-                    // connection can be closed.
-                    return Flow.completionStageFlow(dialed.thenApply(Dialed::flow))
-                            .addAttributes(Attributes.none()
-                                    .and(Attributes.nestedMaterializationCancellationPolicyPropagateToNested()))
-                            .mapMaterializedValue(ignored -> dialed.thenApply(Dialed::connection));
-                })
-                .mapMaterializedValue(stage -> stage.thenCompose(inner -> inner));
+        return outgoing(service, options, Framing.BYTES);
+    }
+
+    /** Like {@link #outgoingConnection}, but each element is one payload. */
+    public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoingDatagrams(
+            String service, DialOptions options) {
+        return outgoing(service, options, Framing.DATAGRAMS);
+    }
+
+    private Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoing(
+            String service, DialOptions options, Framing framing) {
+        return EdgeConnectionFlow.of(framing, () -> dial(service, options, true), Dialed::open)
+                .mapMaterializedValue(dialed -> dialed.thenApply(Dialed::connection));
     }
 
     private CompletionStage<Dialed> dial(String name, DialOptions options, boolean mayRetry) {
@@ -298,7 +301,7 @@ public final class Dialer {
                 keys != null,
                 connection instanceof CircuitConnection);
         if (keys == null) {
-            return new Dialed(info, EdgeConnectionFlow.of(connection));
+            return new Dialed(info, new OpenConnection(connection, null));
         }
         byte[] hostKey = headers.bytes(EdgeHeader.PUBLIC_KEY).orElse(null);
         if (hostKey == null) {
@@ -310,7 +313,7 @@ public final class Dialer {
                     RetryHint.DEFAULT);
         }
         try {
-            return new Dialed(info, EdgeConnectionFlow.of(connection, keys.asDialer(hostKey)));
+            return new Dialed(info, new OpenConnection(connection, keys.asDialer(hostKey)));
         } catch (RuntimeException e) {
             connection.close("the host's public key was refused");
             throw e;

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
@@ -40,6 +41,8 @@ public final class EdgeChannel implements ChannelHandler {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeChannel.class);
     private static final int LAST_OWN_ID = 0x7ffffffd;
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    /** The Protobuf message with the index -1. */
+    private static final ByteString FROM_THE_START = ByteString.fromInts(8, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1);
     /** Time in which streams that have just ended pass their last data on. */
     private static final Duration HAND_OVER = Duration.ofMillis(100);
 
@@ -53,6 +56,7 @@ public final class EdgeChannel implements ChannelHandler {
     private volatile long lastHeard = System.nanoTime();
     private volatile long lastProbe = lastHeard;
     private volatile boolean closed;
+    private volatile @Nullable Consumer<Message> subscriber;
 
     EdgeChannel(String router, String session, Channel channel, CircuitTimer timer) {
         this.router = router;
@@ -106,6 +110,29 @@ public final class EdgeChannel implements ChannelHandler {
     /** Whether the router accepts dials without a service session when access tokens are used (ConnectV2). */
     public boolean connectsWithoutSession() {
         return announces(2);
+    }
+
+    /** Whether the router offers service subscriptions. */
+    public boolean pushesServices() {
+        return announces(4);
+    }
+
+    /**
+     * Asks for the complete state of the services, and then for changes (protocol/02 section 14.2).
+     *
+     * @param pushes gets change sets and posture states on the channel's thread, in place of an earlier subscriber
+     */
+    public void subscribe(Consumer<Message> pushes) {
+        subscriber = pushes;
+        sendInOrder(Message.of(EdgeContentType.SUBSCRIBE_TO_SERVICE_UPDATES, Headers.EMPTY, FROM_THE_START));
+    }
+
+    /** Has no effect without a subscription. */
+    public void unsubscribe() {
+        if (subscriber != null) {
+            subscriber = null;
+            sendInOrder(Message.of(EdgeContentType.UNSUBSCRIBE_FROM_SERVICE_UPDATES, Headers.EMPTY, ""));
+        }
     }
 
     /** Whether the router has a capability (protocol/02 section 3.4). */
@@ -175,13 +202,8 @@ public final class EdgeChannel implements ChannelHandler {
                 reason));
     }
 
-    /** Sends an Unbind, which has no answer. */
-    public void sendUnbind(Message unbind) {
-        sendInOrder(unbind);
-    }
-
     /** Queues a message behind the data, as soon as there is room. */
-    void sendInOrder(Message message) {
+    public void sendInOrder(Message message) {
         if (!channel.offer(Lane.DEFAULT, message) && !channel.isClosed()) {
             channel.whenWritable(Lane.DEFAULT, () -> sendInOrder(message));
         }
@@ -298,6 +320,12 @@ public final class EdgeChannel implements ChannelHandler {
         switch (message.contentType()) {
             case EdgeContentType.CONN_INSPECT_REQUEST -> inspect(message, id.orElse(0), sink);
             case EdgeContentType.INSPECT_REQUEST -> tellCircuits(message);
+            case EdgeContentType.SERVICE_CHANGE_SET, EdgeContentType.POSTURE_STATE_CHANGE -> {
+                Consumer<Message> told = subscriber;
+                if (told != null) {
+                    told.accept(message);
+                }
+            }
             case EdgeContentType.DIAL -> {
                 if (sink == null) {
                     refuseDial(message, "no listener for conn id [" + Integer.toUnsignedString(id.orElse(0)) + "]");
@@ -367,12 +395,12 @@ public final class EdgeChannel implements ChannelHandler {
     @Override
     public void onClosed(String reason) {
         closed = true;
-        List<MessageSink> orphans = List.copyOf(sinks.values());
-        for (MessageSink sink : orphans) {
-            if (sinks.values().remove(sink)) {
-                sink.onChannelClosed("the connection to router '" + router + "' was lost: " + reason);
+        String lost = "the connection to router '" + router + "' was lost: " + reason;
+        sinks.forEach((id, sink) -> {
+            if (sinks.remove(id, sink)) {
+                sink.onChannelClosed(lost);
             }
-        }
+        });
     }
 
     @Override

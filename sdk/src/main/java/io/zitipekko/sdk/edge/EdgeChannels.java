@@ -63,6 +63,7 @@ public final class EdgeChannels {
     private final ZitiOptions options;
     private final Tracer tracer;
     private final ConcurrentHashMap<Key, CompletableFuture<EdgeChannel>> channels = new ConcurrentHashMap<>();
+    private final Peers peers = new Peers();
     private final Cancellable probes;
     private final ScheduledExecutorService circuitTime = CircuitTimer.thread("ziti-sdk-circuit-time");
     private final CircuitTimer timer = CircuitTimer.on(circuitTime);
@@ -87,6 +88,10 @@ public final class EdgeChannels {
     /** Records the dials over these channels, in both directions. */
     public Tracer tracer() {
         return tracer;
+    }
+
+    public Peers peers() {
+        return peers;
     }
 
     private void probeAll() {
@@ -278,12 +283,14 @@ public final class EdgeChannels {
                         defaults.startupDelay()),
                 false,
                 Map.of());
+        peers.connecting(dial.address());
         EdgeChannel[] made = new EdgeChannel[1];
         ChannelDialer.dial(
                         system, dial, channel -> made[0] = new EdgeChannel(router.name(), session.id(), channel, timer))
                 .whenComplete((channel, failure) -> {
                     if (failure != null) {
                         channels.remove(key, fresh);
+                        peers.disconnected(dial.address());
                         Throwable cause = ZitiException.unwrapped(failure);
                         fresh.completeExceptionally(new ZitiException(
                                 ZitiException.Kind.NO_ROUTER,
@@ -296,7 +303,10 @@ public final class EdgeChannels {
                             .routerName(router.name())
                             .log("connected to router {} at {}", router.name(), dial.address());
                     EdgeChannel edge = made[0];
-                    channel.closed().thenRun(() -> channels.remove(key, fresh));
+                    channel.closed().thenRun(() -> {
+                        channels.remove(key, fresh);
+                        peers.disconnected(dial.address());
+                    });
                     fresh.complete(edge);
                     ApiSession now = latest.get(session.id());
                     if (now != null && !now.token().equals(session.token())) {

@@ -86,6 +86,11 @@ public record BindOptions(
         return new BindOptions(newCost, precedence, instance, maxRouters, ownFlowControl, keepsTrying, decidesItself);
     }
 
+    /** A copy with another precedence. */
+    public BindOptions withPrecedence(Precedence newPrecedence) {
+        return new BindOptions(cost, newPrecedence, instance, maxRouters, ownFlowControl, keepsTrying, decidesItself);
+    }
+
     /** A copy with another number of routers. Fails like the constructor when the number is out of range. */
     public BindOptions withMaxRouters(int newMaxRouters) {
         return new BindOptions(cost, precedence, instance, newMaxRouters, ownFlowControl, keepsTrying, decidesItself);

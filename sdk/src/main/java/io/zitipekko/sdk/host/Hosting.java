@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * Each attempt asks the controller again, because the service may have been recreated with the same name, and routers
  * and permissions may have changed. Thread-safe.
  */
-final class Hosting implements ServiceBinding {
+final class Hosting implements LiveBinding {
     private static final Logger LOG = LoggerFactory.getLogger(Hosting.class);
 
     private static final Duration REVIEW = Duration.ofMinutes(5);
@@ -54,7 +54,7 @@ final class Hosting implements ServiceBinding {
     private final EdgeChannels channels;
     private final Posture posture;
     private final String service;
-    private final BindOptions bindOptions;
+    private volatile BindOptions bindOptions;
     private final HostKeys keys = new HostKeys(KeyExchange::generate);
     private final Consumer<DialRequest> onDial;
     // Stays the same for all routers and repeated binds, so that a router recognizes a new bind as the successor of an
@@ -256,13 +256,14 @@ final class Hosting implements ServiceBinding {
     }
 
     private void bind(ServiceDetail detail, ServiceSession session, EdgeRouterDetail router) {
+        BindOptions asked = bindOptions;
         channels.connect(session.apiSession(), router)
                 .thenCompose(
                         channel -> posture.tell(channel, session.apiSession()).thenApply(told -> channel))
                 .thenCompose(channel -> {
                     RouterBinding listener =
                             channel.register(id -> new RouterBinding(channel, id, detail, session, onDial));
-                    return listener.bind(bindOptions, listenerId, keys).thenApply(nothing -> listener);
+                    return listener.bind(asked, listenerId, keys).thenApply(nothing -> listener);
                 })
                 .whenComplete((listener, failure) -> {
                     if (failure != null) {
@@ -277,13 +278,17 @@ final class Hosting implements ServiceBinding {
                             others.forEach(other -> bind(detail, session, other));
                         }
                     } else {
-                        established(detail, session, router, listener);
+                        established(detail, session, router, listener, asked);
                     }
                 });
     }
 
     private void established(
-            ServiceDetail detail, ServiceSession session, EdgeRouterDetail router, RouterBinding listener) {
+            ServiceDetail detail,
+            ServiceSession session,
+            EdgeRouterDetail router,
+            RouterBinding listener,
+            BindOptions asked) {
         boolean late;
         synchronized (this) {
             binding.remove(router.name());
@@ -291,6 +296,9 @@ final class Hosting implements ServiceBinding {
             late = stopped;
             if (!late) {
                 bound.add(listener);
+                if (!asked.equals(bindOptions)) {
+                    listener.update(bindOptions);
+                }
             }
         }
         if (late) {
@@ -453,6 +461,20 @@ final class Hosting implements ServiceBinding {
     @Override
     public synchronized List<String> routers() {
         return bound.stream().map(RouterBinding::router).toList();
+    }
+
+    @Override
+    public synchronized void update(int cost, BindOptions.Precedence precedence) {
+        BindOptions wanted = bindOptions.withCost(cost).withPrecedence(precedence);
+        if (!wanted.equals(bindOptions)) {
+            bindOptions = wanted;
+            List.copyOf(bound).forEach(listener -> listener.update(wanted));
+        }
+    }
+
+    @Override
+    public synchronized void reportHealth(boolean passed) {
+        List.copyOf(bound).forEach(listener -> listener.reportHealth(passed));
     }
 
     @Override

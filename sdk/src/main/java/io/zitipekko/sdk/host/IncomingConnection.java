@@ -1,7 +1,11 @@
 package io.zitipekko.sdk.host;
 
+import io.zitipekko.sdk.edge.EdgeConnectionFlow;
+import io.zitipekko.sdk.edge.Framing;
+import io.zitipekko.sdk.edge.OpenConnection;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -25,10 +29,10 @@ public final class IncomingConnection {
     private final ByteString appData;
     private final boolean encrypted;
     private final boolean ownFlowControl;
-    private final Flow<ByteString, ByteString, NotUsed> flow;
+    private final Supplier<OpenConnection> opener;
     private final Consumer<String> refusal;
 
-    IncomingConnection(DialRequest dial, Flow<ByteString, ByteString, NotUsed> flow, Consumer<String> refusal) {
+    IncomingConnection(DialRequest dial, Supplier<OpenConnection> opener, Consumer<String> refusal) {
         this.service = dial.service();
         this.router = dial.channel().router();
         this.circuitId = dial.circuitId();
@@ -38,7 +42,7 @@ public final class IncomingConnection {
         this.appData = dial.appData();
         this.encrypted = dial.encrypted();
         this.ownFlowControl = dial.endsCircuit();
-        this.flow = flow;
+        this.opener = opener;
         this.refusal = refusal;
     }
 
@@ -47,7 +51,16 @@ public final class IncomingConnection {
      * further or late materialization fails.
      */
     public Flow<ByteString, ByteString, NotUsed> flow() {
-        return flow;
+        return EdgeConnectionFlow.of(Framing.BYTES, opener);
+    }
+
+    /**
+     * Like {@link #flow}, but each element is one datagram, as with {@link
+     * io.zitipekko.sdk.ZitiContext#outgoingDatagrams(String, io.zitipekko.sdk.dial.DialOptions)}. Materialize only one of
+     * the two.
+     */
+    public Flow<ByteString, ByteString, NotUsed> datagrams() {
+        return EdgeConnectionFlow.of(Framing.DATAGRAMS, opener);
     }
 
     /**
@@ -56,7 +69,7 @@ public final class IncomingConnection {
      * @return the materialized value of {@code handler}
      */
     public <M> M handleWith(Flow<ByteString, ByteString, M> handler, ClassicActorSystemProvider system) {
-        return flow.joinMat(handler, Keep.right()).run(system);
+        return flow().joinMat(handler, Keep.right()).run(system);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.device.Posture;
 import io.zitipekko.sdk.edge.EdgeChannels;
+import io.zitipekko.sdk.edge.OpenConnection;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.SessionRefresher;
 import java.time.Duration;
@@ -21,12 +22,10 @@ import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.SourceShape;
-import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.stage.AbstractGraphStageWithMaterializedValue;
 import org.apache.pekko.stream.stage.AbstractOutHandler;
 import org.apache.pekko.stream.stage.AsyncCallback;
 import org.apache.pekko.stream.stage.GraphStageLogic;
-import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -193,19 +192,18 @@ public final class IncomingConnections
                     Math.max(0, MAX_AGE_NANOS - age), () -> dial.refuse("the application did not respond in time"));
             return new IncomingConnection(
                     dial.request(),
-                    Flow.fromMaterializer((materializer, attributes) -> {
-                                guard.cancel();
-                                return dial.accept();
-                            })
-                            .mapMaterializedValue(nothing -> NotUsed.getInstance()),
+                    () -> {
+                        guard.cancel();
+                        return dial.accept();
+                    },
                     reason -> {
                         guard.cancel();
                         dial.refuse(reason);
                     });
         }
-        Flow<ByteString, ByteString, NotUsed> flow;
+        OpenConnection open;
         try {
-            flow = dial.accept();
+            open = dial.accept();
         } catch (ZitiException refused) {
             // The client has already been told.
             LOG.debug("{}", refused.getMessage());
@@ -214,7 +212,7 @@ public final class IncomingConnections
         AtomicBoolean used = new AtomicBoolean();
         Consumer<String> closing = reason -> {
             if (used.compareAndSet(false, true)) {
-                dial.close(reason);
+                open.close(reason);
             }
         };
         // Data of an unused connection needs memory or blocks the whole channel.
@@ -223,16 +221,15 @@ public final class IncomingConnections
                 () -> closing.accept("the application did not accept the connection"));
         return new IncomingConnection(
                 dial.request(),
-                Flow.fromMaterializer((materializer, attributes) -> {
-                            if (!used.compareAndSet(false, true)) {
-                                throw new IllegalStateException(
-                                        "an incoming connection's flow can be materialized once, and within "
-                                                + IncomingConnection.MATERIALIZE_SECONDS + " s");
-                            }
-                            guard.cancel();
-                            return flow;
-                        })
-                        .mapMaterializedValue(nothing -> NotUsed.getInstance()),
+                () -> {
+                    if (!used.compareAndSet(false, true)) {
+                        throw new IllegalStateException(
+                                "an incoming connection's flow can be materialized once, and within "
+                                        + IncomingConnection.MATERIALIZE_SECONDS + " s");
+                    }
+                    guard.cancel();
+                    return open;
+                },
                 closing);
     }
 

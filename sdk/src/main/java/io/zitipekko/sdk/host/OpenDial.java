@@ -7,7 +7,7 @@ import io.zitipekko.sdk.edge.ConnId;
 import io.zitipekko.sdk.edge.DataConnection;
 import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.edge.EdgeConnection;
-import io.zitipekko.sdk.edge.EdgeConnectionFlow;
+import io.zitipekko.sdk.edge.OpenConnection;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -23,10 +23,6 @@ import io.zitipekko.transport.xgress.end.CircuitEnd;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.util.ByteString;
-import org.jspecify.annotations.Nullable;
 
 /** A dial that waits for its answer. It can be accepted or refused once. Thread-safe. */
 final class OpenDial {
@@ -34,7 +30,6 @@ final class OpenDial {
     private final HostKeys keys;
     private final Span span;
     private final AtomicBoolean answered = new AtomicBoolean();
-    private volatile @Nullable EdgeConnection connection;
 
     /** @param keys keys of the listener, for services that require encryption */
     OpenDial(DialRequest dial, HostKeys keys, Tracer tracer) {
@@ -57,21 +52,12 @@ final class OpenDial {
         }
     }
 
-    /** Closes the connection that {@link #accept} opened. */
-    void close(String reason) {
-        EdgeConnection open = connection;
-        if (open != null) {
-            open.close(reason);
-        }
-    }
-
     /**
      * Accepts the dial.
      *
-     * @return the connection's flow; materialize it once
      * @throws ZitiException when the dial was answered before, or cannot be accepted and is therefore refused
      */
-    Flow<ByteString, ByteString, NotUsed> accept() {
+    OpenConnection accept() {
         if (!answered.compareAndSet(false, true)) {
             throw new ZitiException("the dial of service '" + dial.service() + "' was already answered");
         }
@@ -80,17 +66,16 @@ final class OpenDial {
                     .orElseThrow(() ->
                             new IllegalArgumentException("no connection id (this host needs routers that assign one)"));
             EdgeConnection opened = connection(id);
-            Flow<ByteString, ByteString, NotUsed> flow = flow(opened);
+            OpenConnection open = withKeys(opened);
             if (!dial.channel().register(id, opened)) {
                 throw new IllegalArgumentException("conn id " + id + " is in use");
             }
-            connection = opened;
             succeed(id);
             span.end();
             if (opened instanceof CircuitConnection circuit) {
                 circuit.start();
             }
-            return flow;
+            return open;
         } catch (IllegalArgumentException e) {
             span.end(String.valueOf(e.getMessage()));
             dial.channel().refuseDial(dial.message(), Explanation.of(e));
@@ -108,15 +93,15 @@ final class OpenDial {
                 : new DataConnection(channel, id, name);
     }
 
-    private Flow<ByteString, ByteString, NotUsed> flow(EdgeConnection opened) {
+    private OpenConnection withKeys(EdgeConnection opened) {
         if (!dial.encrypted()) {
-            return EdgeConnectionFlow.of(opened);
+            return new OpenConnection(opened, null);
         }
         // Never fall back to plain text (protocol/02 section 15.5).
         byte[] dialerKey =
                 dial.dialerKey().orElseThrow(() -> new IllegalArgumentException("did not receive peer crypto key"));
         try {
-            return EdgeConnectionFlow.of(opened, keys.get().asHost(dialerKey));
+            return new OpenConnection(opened, keys.get().asHost(dialerKey));
         } catch (SecretStreamException e) {
             throw new IllegalArgumentException("public key refused", e);
         }

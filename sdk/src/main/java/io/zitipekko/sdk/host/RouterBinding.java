@@ -135,12 +135,28 @@ final class RouterBinding implements MessageSink {
         end(new ZitiException(what() + ": " + reason));
     }
 
+    /** Changes the terminator. A router that refuses ends this listener. */
+    void update(BindOptions options) {
+        send(
+                EdgeContentType.UPDATE_BIND,
+                Headers.builder()
+                        .uint16(EdgeHeader.COST, options.cost())
+                        .uint8(EdgeHeader.PRECEDENCE, options.precedence().wire()));
+    }
+
+    void reportHealth(boolean passed) {
+        send(EdgeContentType.HEALTH_EVENT, Headers.builder().bool(EdgeHeader.HEALTH_STATUS, passed));
+    }
+
+    private void send(int contentType, Headers.Builder headers) {
+        channel.sendInOrder(Message.of(
+                contentType, headers.int32(EdgeHeader.CONN_ID, id.value()).build(), session.token()));
+    }
+
     /** Removes the listener. */
     void unbind() {
-        Headers headers =
-                Headers.builder().int32(EdgeHeader.CONN_ID, id.value()).build();
         if (!ended.isDone() && !channel.isClosed()) {
-            channel.sendUnbind(Message.of(EdgeContentType.UNBIND, headers, session.token()));
+            send(EdgeContentType.UNBIND, Headers.builder());
             channel.sendClosed(id, "close called");
         }
         end(new ZitiException(what() + " was closed by this application"));

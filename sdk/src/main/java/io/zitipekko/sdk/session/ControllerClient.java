@@ -125,6 +125,11 @@ public final class ControllerClient {
         http = new HttpsCalls(tls, timeout, MAX_ANSWER);
     }
 
+    /** The client APIs of all known controllers. */
+    public List<URI> controllers() {
+        return controllers.all;
+    }
+
     SecondTokens seconds() {
         return seconds;
     }

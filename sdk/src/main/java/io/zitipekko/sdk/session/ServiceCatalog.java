@@ -19,8 +19,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks controllers for services, edge routers and service sessions. Remembers services by name, their edge routers and
@@ -36,6 +38,9 @@ public final class ServiceCatalog {
     /** An application may use new services for months. With more than this, all are forgotten. */
     private static final int MOST = 50_000;
 
+    /** Number of ids in one filter, so that the URL stays short. */
+    private static final int IDS_TOGETHER = 50;
+
     private record SessionKey(String serviceId, ServiceSession.Type type) {}
 
     private final ControllerClient client;
@@ -47,7 +52,16 @@ public final class ServiceCatalog {
             new ConcurrentHashMap<>();
     private final RouterLists latestRouters = new RouterLists(this::listedRouters, System::nanoTime);
 
+    private final Consumer<List<EdgeRouterDetail>> onRouters;
+
     public ServiceCatalog(ControllerClient client, SessionRefresher keeper) {
+        this(client, keeper, routers -> {});
+    }
+
+    /** @param onRouters gets each list of the identity's edge routers */
+    public ServiceCatalog(
+            ControllerClient client, SessionRefresher keeper, Consumer<List<EdgeRouterDetail>> onRouters) {
+        this.onRouters = onRouters;
         this.client = client;
         this.keeper = keeper;
         this.names = new ServiceNames(filter -> keeper.authenticated(session -> client.get(
@@ -58,17 +72,55 @@ public final class ServiceCatalog {
 
     /** All services that this identity may dial or bind. */
     public CompletionStage<List<ServiceDetail>> services() {
-        return keeper.authenticated(session -> client.list("/services", session.token()))
-                .thenApply(items -> items.stream().map(ApiAnswers::service).toList());
+        return services(List.of());
     }
 
     /** Like {@link #services()}, with configs of these types, whatever types the log-in asked for. */
     public CompletionStage<List<ServiceDetail>> services(Collection<String> configTypes) {
-        String query = configTypes.stream()
-                .map(type -> "configTypes=" + URLEncoder.encode(type, StandardCharsets.UTF_8))
-                .collect(Collectors.joining("&", "?", ""));
-        return keeper.authenticated(session -> client.list("/services" + query, session.token()))
+        return listed(configTypes, Stream.empty());
+    }
+
+    /** Those of {@link #services(Collection)} that have one of these ids. */
+    public CompletionStage<List<ServiceDetail>> servicesWithIds(
+            Collection<String> ids, Collection<String> configTypes) {
+        List<String> all = List.copyOf(ids);
+        CompletionStage<List<ServiceDetail>> found = CompletableFuture.completedStage(new ArrayList<>());
+        for (int from = 0; from < all.size(); from += IDS_TOGETHER) {
+            String filter = all.subList(from, Math.min(all.size(), from + IDS_TOGETHER)).stream()
+                    .map(ServiceNames::quoted)
+                    .collect(Collectors.joining(",", "id in [", "]"));
+            found = found.thenCompose(before -> listed(configTypes, Stream.of(parameter("filter", filter)))
+                    .thenApply(more -> {
+                        before.addAll(more);
+                        return before;
+                    }));
+        }
+        return found;
+    }
+
+    private CompletionStage<List<ServiceDetail>> listed(Collection<String> configTypes, Stream<String> parameters) {
+        String query = Stream.concat(configTypes.stream().map(type -> parameter("configTypes", type)), parameters)
+                .collect(Collectors.joining("&"));
+        String path = query.isEmpty() ? "/services" : "/services?" + query;
+        return keeper.authenticated(session -> client.list(path, session.token()))
                 .thenApply(items -> items.stream().map(ApiAnswers::service).toList());
+    }
+
+    private static String parameter(String name, String value) {
+        return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
+
+    /** The time of the last change that concerns this identity's services. Compare it only for equality. */
+    public CompletionStage<String> lastChange() {
+        return keeper.authenticated(session -> client.get("/current-api-session/service-updates", session.token()))
+                .thenApply(data -> data.path("lastChangeAt").asText());
+    }
+
+    /** Remembers a service that a controller has just listed, so that its first use needs no request. */
+    public void remember(ServiceDetail service) {
+        if (services.size() < MOST - 1 || services.containsKey(service.name())) {
+            services.put(service.name(), CompletableFuture.completedFuture(service));
+        }
     }
 
     /** The service of this name; empty when there is none that this identity may use. */
@@ -173,7 +225,12 @@ public final class ServiceCatalog {
     /** All edge routers that this identity may use. */
     public CompletionStage<List<EdgeRouterDetail>> edgeRouters() {
         return keeper.authenticated(session -> client.list("/current-identity/edge-routers", session.token()))
-                .thenApply(items -> items.stream().map(ApiAnswers::edgeRouter).toList());
+                .thenApply(items -> {
+                    List<EdgeRouterDetail> listed =
+                            items.stream().map(ApiAnswers::edgeRouter).toList();
+                    onRouters.accept(listed);
+                    return listed;
+                });
     }
 
     /**

@@ -138,14 +138,15 @@ final class ServiceNames {
 
     private static String filter(List<Wanted> together) {
         return together.size() == 1
-                ? "name=" + quoted(together.get(0))
+                ? "name=" + quoted(together.get(0).name())
                 : together.stream()
-                        .map(ServiceNames::quoted)
+                        .map(wanted -> quoted(wanted.name()))
                         .distinct()
                         .collect(Collectors.joining(",", "name in [", "]"));
     }
 
-    private static String quoted(Wanted wanted) {
-        return '"' + wanted.name().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    /** A text in a filter. */
+    static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

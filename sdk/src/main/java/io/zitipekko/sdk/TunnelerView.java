@@ -1,0 +1,42 @@
+package io.zitipekko.sdk;
+
+import io.zitipekko.sdk.edge.Peers;
+import io.zitipekko.sdk.watch.IdentityDetail;
+import io.zitipekko.sdk.watch.Watches;
+import io.zitipekko.transport.address.TransportAddress;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.javadsl.Source;
+
+/** What a tunneler needs from a context, and applications do not. Thread-safe. */
+@Internal
+public final class TunnelerView {
+    private final Watches watches;
+    private final Peers peers;
+
+    TunnelerView(Watches watches, Peers peers) {
+        this.watches = watches;
+        this.peers = peers;
+    }
+
+    public static TunnelerView of(ZitiContext context) {
+        return context.tunnelerView();
+    }
+
+    /** Emits the identity at once and after each change. Behaves like {@link ZitiContext#serviceChanges}. */
+    public Source<IdentityDetail, NotUsed> identityChanges() {
+        return watches.identity();
+    }
+
+    /**
+     * Tells the addresses of the controllers and routers, at once and after each change. A router is among them before
+     * the context connects to it. Hosts are names or IP addresses, as the network advertises them.
+     *
+     * @param listener must not block
+     * @return ends the calls
+     */
+    public Runnable onPeers(Consumer<Set<TransportAddress>> listener) {
+        return peers.listen(listener);
+    }
+}

@@ -1,0 +1,53 @@
+package io.zitipekko.sdk.edge;
+
+import io.zitipekko.transport.secret.SecretStream;
+import io.zitipekko.transport.secret.SecretStreamException;
+import io.zitipekko.transport.secret.SessionKeys;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/** Both directions of a connection's end-to-end encryption (protocol/02 section 15). Not thread-safe. */
+final class ConnectionCipher implements AutoCloseable {
+    private final SessionKeys keys;
+    private final SecretStream.Encryptor encryptor;
+    // Null until the peer's header has arrived.
+    private SecretStream.@Nullable Decryptor decryptor;
+
+    ConnectionCipher(SessionKeys keys) {
+        this.keys = keys;
+        this.encryptor = new SecretStream.Encryptor(keys);
+    }
+
+    /** The first payload for the peer. */
+    ByteString header() {
+        return encryptor.header();
+    }
+
+    ByteString encrypt(ByteString plain) {
+        return encryptor.encrypt(plain);
+    }
+
+    /**
+     * The plain text of the peer's next payload; empty for its header.
+     *
+     * @throws SecretStreamException when the payload is altered or out of order
+     */
+    ByteString decrypt(ByteString payload) {
+        if (decryptor != null) {
+            return decryptor.decrypt(payload);
+        }
+        decryptor = new SecretStream.Decryptor(keys, payload);
+        keys.close();
+        return ByteString.emptyByteString();
+    }
+
+    /** Wipes all keys. */
+    @Override
+    public void close() {
+        keys.close();
+        encryptor.close();
+        if (decryptor != null) {
+            decryptor.close();
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.zitipekko.sdk.watch;
+
+import io.zitipekko.sdk.Internal;
+import io.zitipekko.sdk.edge.EdgeChannels;
+import io.zitipekko.sdk.session.ServiceCatalog;
+import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Explanation;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The streams of a context that follow its services or its identity. They share one {@link ChangeSignals}, which runs
+ * only while there is a stream. A stream asks a controller only when it has demand and a hint. Thread-safe.
+ */
+@Internal
+public final class Watches {
+    private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
+    /** Shortest time between two updates of a stream, so that a burst of changes needs few requests. */
+    private static final Duration PACE = Duration.ofMillis(100);
+    /** Time in which a change reaches all controllers. */
+    private static final Duration A_MOMENT = Duration.ofMillis(500);
+
+    private static final Backoff.Policy RETRIES =
+            Backoff.Policy.doubling(A_MOMENT, Duration.ofSeconds(15)).with(Backoff.Jitter.SHORTEN);
+
+    private final ActorSystem system;
+    private final SessionRefresher keeper;
+    private final ServiceCatalog catalog;
+    private final EdgeChannels channels;
+    private final List<Reader> readers = new CopyOnWriteArrayList<>();
+
+    // Guarded by this.
+    private @Nullable ChangeSignals signals;
+    /** Whether the signals have begun. A list that is read earlier could miss a change. */
+    private boolean signalled;
+
+    private boolean closed;
+
+    public Watches(ActorSystem system, SessionRefresher keeper, ServiceCatalog catalog, EdgeChannels channels) {
+        this.system = system;
+        this.keeper = keeper;
+        this.catalog = catalog;
+        this.channels = channels;
+    }
+
+    /** See {@link io.zitipekko.sdk.ZitiContext#serviceChanges}. */
+    public Source<ServiceChanges, NotUsed> services(Collection<String> configTypes) {
+        List<String> types = List.copyOf(configTypes);
+        return following(
+                "services",
+                reader -> new ServiceList(catalog, types, late -> after(A_MOMENT, () -> reader.add(late)))::update);
+    }
+
+    /** Emits the identity at once and after each change. */
+    public Source<IdentityDetail, NotUsed> identity() {
+        return following("identity", reader -> {
+            AtomicReference<@Nullable IdentityDetail> last = new AtomicReference<>();
+            return hint -> catalog.currentIdentity().thenApply(data -> Optional.of(IdentityDetail.of(data))
+                    .filter(now -> !now.equals(last.getAndSet(now))));
+        });
+    }
+
+    private <T> Source<T, NotUsed> following(
+            String what, Function<Reader, Function<Hint, CompletionStage<Optional<T>>>> updates) {
+        return Source.<Optional<T>, Following<T>>unfoldResourceAsync(
+                        () -> {
+                            Reader reader = join();
+                            return CompletableFuture.completedStage(
+                                    new Following<>(what, reader, updates.apply(reader)));
+                        },
+                        Following::next,
+                        following -> {
+                            leave(following.reader);
+                            return CompletableFuture.completedStage(Done.getInstance());
+                        })
+                .mapConcat(update -> update.stream().toList());
+    }
+
+    /** One stream. It calls {@link #next} again only after the last result. */
+    private final class Following<T> {
+        private final String what;
+        private final Reader reader;
+        private final Function<Hint, CompletionStage<Optional<T>>> update;
+        private final Backoff retries = new Backoff(RETRIES);
+        private final LogOnce retrying = new LogOnce();
+        private volatile CompletableFuture<Done> rested = CompletableFuture.completedFuture(Done.getInstance());
+
+        Following(String what, Reader reader, Function<Hint, CompletionStage<Optional<T>>> update) {
+            this.what = what;
+            this.reader = reader;
+            this.update = update;
+        }
+
+        /** The outer optional is empty at the end, the inner one when nothing has changed. */
+        CompletionStage<Optional<Optional<T>>> next() {
+            return rested.thenCompose(done -> reader.next())
+                    .thenComposeAsync(
+                            hint -> hint.isEmpty()
+                                    ? CompletableFuture.completedStage(Optional.empty())
+                                    : attempt(hint.get()).thenApply(Optional::of),
+                            system.dispatcher());
+        }
+
+        private CompletionStage<Optional<T>> attempt(Hint hint) {
+            CompletionStage<Optional<T>> asked = keeper.refusal()
+                    .map(CompletableFuture::<Optional<T>>failedStage)
+                    .orElseGet(() -> update.apply(hint));
+            return asked.handle((result, failure) -> {
+                CompletableFuture<Done> pause = new CompletableFuture<>();
+                rested = pause;
+                after(failure == null ? PACE : retries.next(), () -> pause.complete(Done.getInstance()));
+                if (failure == null) {
+                    retries.reset();
+                    if (retrying.clear()) {
+                        LOG.info("the {} can be read again", what);
+                    }
+                    return result;
+                }
+                if (!channels.isClosed()) {
+                    retrying.log(LOG::warn, "the " + what + " cannot be read, retrying: " + Explanation.of(failure));
+                }
+                reader.add(hint);
+                return Optional.empty();
+            });
+        }
+    }
+
+    private void after(Duration pause, Runnable task) {
+        system.scheduler().scheduleOnce(pause, task, system.dispatcher());
+    }
+
+    private synchronized Reader join() {
+        Reader reader = new Reader();
+        if (closed) {
+            reader.end();
+            return reader;
+        }
+        readers.add(reader);
+        if (signals == null) {
+            signalled = false;
+            signals = new ChangeSignals(system, keeper, catalog, channels, this::signal);
+            signals.start();
+        } else if (signalled) {
+            reader.add(Hint.ALL);
+        }
+        return reader;
+    }
+
+    private void signal(Hint hint) {
+        synchronized (this) {
+            signalled = true;
+        }
+        readers.forEach(reader -> reader.add(hint));
+    }
+
+    private synchronized void leave(Reader reader) {
+        reader.end();
+        readers.remove(reader);
+        if (readers.isEmpty() && signals != null) {
+            signals.stop();
+            signals = null;
+        }
+    }
+
+    /** Completes all streams. */
+    public synchronized void close() {
+        closed = true;
+        readers.forEach(this::leave);
+    }
+}
