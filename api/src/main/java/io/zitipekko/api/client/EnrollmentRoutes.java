@@ -82,7 +82,11 @@ final class EnrollmentRoutes {
         return switch (method) {
             case Enrollments.METHOD_OTT ->
                 enrollments()
-                        .enrollOtt(token, text(body.clientCsr()), request.source())
+                        .enrollOtt(
+                                token,
+                                request.parameter("name").orElse(text(body.name())),
+                                text(body.clientCsr()),
+                                request.source())
                         .thenApply(enrolled -> withControllers(Json.object().put("cert", enrolled.certPem())));
             case Enrollments.METHOD_OTTCA ->
                 enrollments()

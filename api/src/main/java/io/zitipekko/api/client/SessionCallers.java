@@ -88,6 +88,7 @@ public final class SessionCallers implements CallerResolver {
     }
 
     private CompletionStage<Resolution> known(AuthenticatedSession session, List<String> otherTokens) {
+        sessions.presence().called(session.identity());
         return factors.missing(session, otherTokens)
                 .thenApply(missing -> new Known(caller(session, missing), missing.challenges()));
     }

@@ -26,6 +26,7 @@ import io.zitipekko.api.management.entity.Reading;
 import io.zitipekko.api.management.entity.RoleFilter;
 import io.zitipekko.api.management.identity.AuthPolicyResource;
 import io.zitipekko.api.management.identity.AuthenticatorResource;
+import io.zitipekko.api.management.identity.EnrollmentKeyResource;
 import io.zitipekko.api.management.identity.EnrollmentResource;
 import io.zitipekko.api.management.identity.IdentityActions;
 import io.zitipekko.api.management.identity.IdentityPosture;
@@ -114,6 +115,7 @@ public final class ManagementApi {
                         configTypes,
                         authenticators,
                         enrollments,
+                        new EnrollmentKeyResource(context),
                         new AuthPolicyResource(context),
                         new ExternalJwtSignerResource(context),
                         new TransitRouterResource(context, "transit-routers"),

@@ -74,11 +74,27 @@ public final class Enrollment {
      * @throws ZitiException when the token is invalid, or the controller cannot be reached or refuses the token
      */
     public static ZitiIdentityFile withOneTimeToken(String jwt) {
+        return withOneTimeToken(jwt, "");
+    }
+
+    /**
+     * Like {@link #withOneTimeToken(String)}, for a token that may be an enrollment key.
+     *
+     * @param hostName becomes a part of the name of the identity that a key creates; empty for none
+     */
+    public static ZitiIdentityFile withOneTimeToken(String jwt, String hostName) {
         EnrollmentToken token = parsed(jwt, "ott");
         List<X509Certificate> bundle = verifiedBundle(token);
         KeyPair keys = KeyPairs.p256();
         Csr csr = Csr.create(CertificateSubject.commonName(token.subject()), AlternativeNames.NONE, keys);
-        JsonNode data = enroll(token, bundle, "application/x-pem-file", csr.pem());
+        JsonNode data = enroll(
+                token,
+                SslContexts.anonymousClient(TrustAnchors.of(bundle)),
+                "?method=ott&token=" + encoded(token.secret())
+                        + (hostName.isEmpty() ? "" : "&name=" + encoded(hostName)),
+                List.of(),
+                "application/x-pem-file",
+                csr.pem());
         String certificate = data.path("cert").asText("");
         checkIssued(certificate, keys);
         return new ZitiIdentityFile(

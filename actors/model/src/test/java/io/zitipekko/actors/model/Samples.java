@@ -19,6 +19,7 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.EdgeRouterBuilder;
 import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.Enrollment;
+import io.zitipekko.actors.model.entity.EnrollmentKey;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.ExternalJwtSignerBuilder;
@@ -50,6 +51,7 @@ import io.zitipekko.actors.model.id.ConfigTypeId;
 import io.zitipekko.actors.model.id.ControllerId;
 import io.zitipekko.actors.model.id.EdgeRouterPolicyId;
 import io.zitipekko.actors.model.id.EnrollmentId;
+import io.zitipekko.actors.model.id.EnrollmentKeyId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.FleetId;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -521,6 +523,19 @@ public final class Samples {
                         "restart",
                         List.of("r1"),
                         Map.of("r2", new Fleet.Before(3, 1, false, List.of(new Fleet.Host("s1", "web", "i1", 2))))));
+    }
+
+    public static EnrollmentKey enrollmentKey(String id) {
+        return new EnrollmentKey(
+                new EnrollmentKeyId(id),
+                META,
+                id,
+                Set.of("ci"),
+                5,
+                2,
+                META.createdAt().plusSeconds(3_600),
+                "ab12",
+                "1h");
     }
 
     public static RemovedController removedController(String id) {

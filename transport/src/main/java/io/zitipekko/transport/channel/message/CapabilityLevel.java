@@ -14,7 +14,10 @@ public enum CapabilityLevel {
     /** Release 0.1.0 and the builds before it. They tell no number, so only what all of them do is certain. */
     BASE(1),
     /** Release 0.2.0 tells its number. A controller confirms each part of another's state, and relays requests to routers. */
-    NUMBERED(2);
+    NUMBERED(2),
+
+    /** A controller reads compressed change sets, in the Raft log and in proposals. */
+    EXTENDED(3);
 
     /** The level of this build. */
     public static final CapabilityLevel CURRENT = values()[values().length - 1];

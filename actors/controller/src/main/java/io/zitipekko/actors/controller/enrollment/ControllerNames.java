@@ -1,10 +1,12 @@
 package io.zitipekko.actors.controller.enrollment;
 
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.logging.LogLine;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,14 +15,17 @@ import org.slf4j.LoggerFactory;
  * authorities under its name, so such a router could pose as the controller. It must get the certificate nevertheless,
  * because controller and router may share a host.
  *
- * @param controlAddresses addresses of the controllers, e.g. {@code tls:ctrl.example.com:6262}
+ * @param controlAddresses addresses of the controllers, this one's first, e.g. {@code tls:ctrl.example.com:6262}
  */
 record ControllerNames(Supplier<List<String>> controlAddresses) {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerNames.class);
+    private static final Pattern LOOPBACK = Pattern.compile("(tls:)?(127(\\.\\d+){3}|\\[::1]):\\d+");
 
-    /** Returns {@code issued} after the check. */
-    RouterCertificates checked(RouterCertificates issued) {
+    /** Returns {@code issued} after the check. A router that calls over loopback runs on this controller's host. */
+    RouterCertificates checked(RouterCertificates issued, Proposal.Source source) {
+        boolean beside = LOOPBACK.matcher(source.remoteAddress()).matches();
         controlAddresses.get().stream()
+                .skip(beside ? 1 : 0)
                 .map(address -> TransportAddress.parse(address).host())
                 .filter(host -> !isThisMachine(host) && CertificateNames.covers(issued.serverLeaf(), host))
                 .findFirst()

@@ -68,6 +68,7 @@ public final class Enrollments {
     private final ThirdPartyEnrollments thirdParties;
     private final ControllerNames controllers;
     private final FleetEnrollments fleets;
+    private final KeyEnrollments keys;
 
     public Enrollments(
             Model model,
@@ -88,6 +89,7 @@ public final class Enrollments {
         this.thirdParties = new ThirdPartyEnrollments(ids, clock);
         this.controllers = new ControllerNames(settings.controlAddresses());
         this.fleets = new FleetEnrollments(model, authority, tokens, signing, controllers, clock);
+        this.keys = new KeyEnrollments(model, authority, signing, ids, clock);
     }
 
     /** @param expiresAt null for the configured lifetime */
@@ -182,6 +184,17 @@ public final class Enrollments {
     public CompletionStage<EnrolledIdentity> enrollOtt(String token, String csrPem, Proposal.Source source) {
         return signing.run(() -> signIdentity(live(token, METHOD_OTT), csrPem))
                 .thenCompose(signed -> use(signed, source));
+    }
+
+    /**
+     * Like {@link #enrollOtt(String, String, Proposal.Source)}, but also takes the token of an enrollment key, which
+     * creates an identity.
+     *
+     * @param host becomes a part of a new identity's name; may be empty
+     */
+    public CompletionStage<EnrolledIdentity> enrollOtt(
+            String token, String host, String csrPem, Proposal.Source source) {
+        return keys.knows(token) ? keys.enroll(token, host, csrPem, source) : enrollOtt(token, csrPem, source);
     }
 
     private Signed<EnrolledIdentity> signIdentity(Enrollment enrollment, String csrPem) {
@@ -289,7 +302,8 @@ public final class Enrollments {
         if (fleet.isPresent()) {
             return fleets.enroll(fleet.get(), requestedName, clientCsrPem, serverCsrPem, source);
         }
-        return signing.run(() -> signRouter(live(token, METHOD_EROTT, METHOD_TROTT), clientCsrPem, serverCsrPem))
+        return signing.run(
+                        () -> signRouter(live(token, METHOD_EROTT, METHOD_TROTT), clientCsrPem, serverCsrPem, source))
                 .thenCompose(signed -> use(signed, source));
     }
 
@@ -298,7 +312,8 @@ public final class Enrollments {
         return fleets.token(fleet);
     }
 
-    private Signed<EnrolledRouter> signRouter(Enrollment enrollment, String clientCsrPem, String serverCsrPem) {
+    private Signed<EnrolledRouter> signRouter(
+            Enrollment enrollment, String clientCsrPem, String serverCsrPem, Proposal.Source source) {
         RouterId id = enrollment.routerId();
         EdgeRouter router =
                 id == null ? null : model.view().get(EdgeRouters.TYPE, id).orElse(null);
@@ -310,7 +325,8 @@ public final class Enrollments {
         RouterCertificates certificates = controllers.checked(
                 enrollment.method().equals(METHOD_TROTT)
                         ? RouterCertificates.sign(authority, router.id(), Requests.parse(clientCsrPem, serverCsrPem))
-                        : RouterCertificates.sign(authority, router.id(), clientCsrPem, serverCsrPem));
+                        : RouterCertificates.sign(authority, router.id(), clientCsrPem, serverCsrPem),
+                source);
         return new Signed<>(
                 enrollment,
                 new Change.Put<>(
@@ -328,8 +344,9 @@ public final class Enrollments {
      *     same order
      */
     public String methodOf(String token, String expected) {
-        String method =
-                fleets.withToken(token).isPresent() ? METHOD_EROTT : find(token).method();
+        String method = fleets.withToken(token).isPresent()
+                ? METHOD_EROTT
+                : keys.knows(token) ? METHOD_OTT : find(token).method();
         if (!expected.isEmpty() && !expected.equals(method)) {
             throw wrongMethod(expected);
         }

@@ -80,7 +80,7 @@ record FleetEnrollments(
                     return new Candidate(
                             fleet,
                             wanted(requestedName, requests, fleet),
-                            controllers.checked(RouterCertificates.sign(authority, id, requests)));
+                            controllers.checked(RouterCertificates.sign(authority, id, requests), source));
                 })
                 .thenCompose(candidate -> put(candidate, source, TRIES));
     }

@@ -93,7 +93,8 @@ public final class RouterRenewals {
             Proposal.Source source) {
         return signing.run(() -> {
                     requirePause(router(id));
-                    return controllers.checked(RouterCertificates.sign(authority, id, clientCsrPem, serverCsrPem));
+                    return controllers.checked(
+                            RouterCertificates.sign(authority, id, clientCsrPem, serverCsrPem), source);
                 })
                 .thenCompose(signed -> {
                     EdgeRouter before = router(id);

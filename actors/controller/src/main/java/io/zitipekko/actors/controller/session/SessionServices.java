@@ -1,8 +1,10 @@
 package io.zitipekko.actors.controller.session;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import io.zitipekko.actors.controller.cleanup.EphemeralReaper;
 import io.zitipekko.actors.controller.cleanup.LeaderWork;
 import io.zitipekko.actors.controller.cleanup.OrphanReaper;
+import io.zitipekko.actors.controller.cleanup.Presence;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.AuthenticatorRenewals;
 import io.zitipekko.actors.controller.enrollment.EnrollmentTokens;
@@ -47,6 +49,7 @@ import org.apache.pekko.actor.typed.Props;
  * with {@code ziti-sessions.conf} in its configuration. The actors end with the system.
  *
  * @param identities the actors of identities and API sessions
+ * @param presence knows which ephemeral identities are present
  * @param apiSessions log-in and legacy API sessions
  * @param tokenSessions API sessions of access tokens
  * @param arrivals waits for sessions that another controller has just made
@@ -74,6 +77,7 @@ import org.apache.pekko.actor.typed.Props;
 @RecordBuilder
 public record SessionServices(
         LiveIdentities identities,
+        Presence presence,
         ApiSessions apiSessions,
         TokenSessions tokenSessions,
         SessionArrivals arrivals,
@@ -128,13 +132,19 @@ public record SessionServices(
         PasswordHashing passwords = new PasswordHashing(hashing);
         LiveIdentities identities = LiveIdentities.start(
                 system, model, cluster, passwords, settings.timeout(), settings.longestToken(), events, clock);
+        Presence presence = Presence.start(system, model, cluster, identities.snapshots()::isOnline);
         system.systemActorOf(
                 LeaderWork.create(
                         cluster,
                         Map.of(
-                                "sweeper", identities.sweeper(),
-                                "revocations", RevocationReaper.create(model, settings.longestToken(), clock),
-                                "orphans", OrphanReaper.create(model))),
+                                "sweeper",
+                                identities.sweeper(),
+                                "revocations",
+                                RevocationReaper.create(model, settings.longestToken(), clock),
+                                "ephemeral",
+                                EphemeralReaper.create(model, cluster, presence),
+                                "orphans",
+                                OrphanReaper.create(model))),
                 "ziti-leader-work",
                 Props.empty());
         SessionCertificateSigner certificateSigner = new SessionCertificateSigner(settings.authority(), signing, ids);
@@ -174,6 +184,7 @@ public record SessionServices(
         TokenSessions tokenSessions = new TokenSessions(model, accessTokens, settings.authority(), clock);
         return SessionServicesBuilder.builder()
                 .identities(identities)
+                .presence(presence)
                 .apiSessions(apiSessions)
                 .tokenSessions(tokenSessions)
                 .arrivals(arrivals)

@@ -39,7 +39,8 @@ public final class EntityTypes {
             Mfas.TYPE,
             Revocations.TYPE,
             Controllers.TYPE,
-            RemovedControllers.TYPE);
+            RemovedControllers.TYPE,
+            EnrollmentKeys.TYPE);
 
     private static final Map<String, EntityType<?>> BY_NAME = byName();
     private static final Map<EntityType<?>, List<Referrer<?>>> REFERRERS = referrersByTarget();

@@ -46,10 +46,15 @@ public final class Identities {
     public static final Key<Identity> BY_ROLE_ATTRIBUTE =
             new Key<>("roleAttributes", identity -> List.copyOf(identity.roleAttributes()));
 
+    /** Finds all ephemeral identities under the value {@link Ephemeral#TAG}. */
+    public static final Key<Identity> EPHEMERAL = new Key<>(
+            "tags", identity -> identity.meta().tags().containsKey(Ephemeral.TAG) ? List.of(Ephemeral.TAG) : List.of());
+
     public static final EntityType<Identity> TYPE = EntityType.named("identities", Identity.class, IdentityId::new)
             .unique(BY_NAME)
             .unique(BY_EXTERNAL_ID)
             .key(BY_ROLE_ATTRIBUTE)
+            .key(EPHEMERAL)
             .reference(Reference.restrict(BY_AUTH_POLICY, () -> AuthPolicies.TYPE))
             .reference(Reference.clean(BY_SERVICE, () -> Services.TYPE, Identities::withoutService))
             .reference(Reference.restrict(BY_OVERRIDING_CONFIG, () -> Configs.TYPE))

@@ -15,6 +15,7 @@ import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Enrollment;
+import io.zitipekko.actors.model.entity.EnrollmentKey;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Fleet;
 import io.zitipekko.actors.model.entity.Identity;
@@ -43,6 +44,7 @@ final class EntityStates {
             .addMixIn(Fingerprint.class, AsItsDigits.class)
             .addMixIn(Enrollment.class, WithoutToken.class)
             .addMixIn(Fleet.class, WithoutToken.class)
+            .addMixIn(EnrollmentKey.class, WithoutToken.class)
             .addMixIn(Authenticator.Password.class, WithoutHash.class)
             .addMixIn(Terminator.class, WithoutInstanceSecret.class)
             .addMixIn(Mfa.class, WithoutCodes.class)
@@ -82,7 +84,7 @@ final class EntityStates {
         String hex();
     }
 
-    @JsonIgnoreProperties({"token", "jwt"})
+    @JsonIgnoreProperties({"token", "jwt", "secretHash"})
     private interface WithoutToken {}
 
     @JsonIgnoreProperties({"salt", "hash"})

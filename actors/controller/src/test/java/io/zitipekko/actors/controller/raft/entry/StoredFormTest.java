@@ -25,6 +25,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.EnrollmentKeys;
 import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
@@ -100,7 +101,8 @@ class StoredFormTest {
                         put(Revocations.TYPE, revocation("i1")),
                         put(Controllers.TYPE, controller("c1")),
                         put(RemovedControllers.TYPE, removedController("c2")),
-                        put(Fleets.TYPE, fleet("f1"))));
+                        put(Fleets.TYPE, fleet("f1")),
+                        put(EnrollmentKeys.TYPE, enrollmentKey("k1"))));
     }
 
     private static PostureCheck.Program program() {
@@ -153,7 +155,8 @@ class StoredFormTest {
                         "revocations",
                         "controllers",
                         "removed-controllers",
-                        "fleets");
+                        "fleets",
+                        "enrollment-keys");
     }
 
     @Test

@@ -1,0 +1,187 @@
+package io.zitipekko.actors.controller.enrollment;
+
+import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
+import io.zitipekko.actors.controller.enrollment.Enrollments.EnrolledIdentity;
+import io.zitipekko.actors.controller.login.NetworkCa;
+import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.controller.work.BoundedWork;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.ModelException.Kind;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.EnrollmentKey;
+import io.zitipekko.actors.model.entity.Entity.Meta;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.id.AuthenticatorId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.EnrollmentKeys;
+import io.zitipekko.actors.model.type.Ephemeral;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.transport.retry.Backoff;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * Enrolls machines with an {@link EnrollmentKey}. One proposal creates the identity and counts the use, and the writer
+ * refuses it if the key has changed or is gone. So no key is used too often, whichever controllers are asked. Thread-safe.
+ */
+public final class KeyEnrollments {
+    /** The tag of an identity with the name of its key. It is for people, and grants nothing. */
+    private static final String KEY_TAG = "ziti-pekko-enrollment-key";
+
+    private static final int MAX_HOST_LENGTH = 63;
+    private static final int MAX_WAITING = 1_000;
+    private static final int ATTEMPTS = 100;
+    private static final Backoff.Policy RETRY = Backoff.Policy.doubling(Duration.ofMillis(2), Duration.ofMillis(50));
+
+    private final SecureRandom random = new SecureRandom();
+    private final Semaphore places = new Semaphore(MAX_WAITING);
+    /** Completes when the last waiting enrollment has had its turn. */
+    private final AtomicReference<CompletableFuture<Void>> last =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
+
+    private final Model model;
+    private final NetworkCa authority;
+    private final BoundedWork signing;
+    private final TimeOrderedIds ids;
+    private final InstantSource clock;
+
+    KeyEnrollments(Model model, NetworkCa authority, BoundedWork signing, TimeOrderedIds ids, InstantSource clock) {
+        this.model = model;
+        this.authority = authority;
+        this.signing = signing;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /** What a key stores of its secret. The secret is random, so a slow hash would add nothing. */
+    public static String hash(String secret) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
+    }
+
+    /** Whether a key has this secret. It may have expired, or be used up. */
+    boolean knows(String secret) {
+        return find(secret).isPresent();
+    }
+
+    private Optional<EnrollmentKey> find(String secret) {
+        return model.view().find(EnrollmentKeys.TYPE, EnrollmentKeys.BY_SECRET_HASH, hash(secret));
+    }
+
+    /** @param host the name that the machine claims; may be empty */
+    CompletionStage<EnrolledIdentity> enroll(String secret, String host, String csrPem, Proposal.Source source) {
+        IdentityId id = new IdentityId(ids.next());
+        return signing.run(() -> {
+                    // A key that is no longer valid costs no signature.
+                    valid(secret);
+                    Meta meta = Meta.created(clock.instant(), Map.of());
+                    return IdentityCertificates.sign(authority, id, csrPem, new AuthenticatorId(ids.next()), meta);
+                })
+                .thenCompose(signed -> inTurn(() -> store(secret, host, signed, source, new Backoff(RETRY)))
+                        .thenApply(stored -> new EnrolledIdentity(id, signed.chainPem())));
+    }
+
+    private EnrollmentKey valid(String secret) {
+        EnrollmentKey key = find(secret).orElseThrow(EnrollmentException::invalidToken);
+        if (!clock.instant().isBefore(key.expiresAt())) {
+            throw new EnrollmentException(Code.ENROLLMENT_EXPIRED, "The enrollment key expired at " + key.expiresAt());
+        }
+        if (key.uses() >= key.maxUses()) {
+            throw new EnrollmentException(
+                    Code.INVALID_ENROLLMENT_NOT_ALLOWED,
+                    "The enrollment key is used up (limit: " + key.maxUses() + "): ask for a new one");
+        }
+        return key;
+    }
+
+    /** Of a thousand proposals that change the same key at once, all but one would be refused. */
+    private CompletionStage<Void> inTurn(Supplier<CompletionStage<Void>> work) {
+        if (!places.tryAcquire()) {
+            return CompletableFuture.failedFuture(new BoundedWork.Overloaded("enrollment with keys"));
+        }
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        return last.getAndSet(over).thenComposeAsync(turn -> work.get()).whenComplete((done, failure) -> {
+            places.release();
+            over.complete(null);
+        });
+    }
+
+    /** Tries again if another controller has counted a use meanwhile. */
+    private CompletionStage<Void> store(
+            String secret, String host, IdentityCertificates signed, Proposal.Source source, Backoff backoff) {
+        EnrollmentKey key = valid(secret);
+        Identity identity = identity(signed.authenticator().identityId(), key, host);
+        List<Change> changes = List.of(
+                new Change.Put<>(EnrollmentKeys.TYPE, key.withUses(key.uses() + 1), key),
+                new Change.Put<>(Identities.TYPE, identity, null),
+                new Change.Put<>(Authenticators.TYPE, signed.authenticator(), null));
+        Proposal.Author author = new Proposal.Author("identity", identity.id().value(), identity.name(), source);
+        return model.propose(new Proposal(changes, author))
+                .<Void>thenApply(commit -> null)
+                .exceptionallyCompose(failure -> {
+                    if (!ModelException.is(failure, Kind.CONFLICT, Kind.NOT_FOUND, Kind.NOT_UNIQUE)) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    if (backoff.failures() + 1 >= ATTEMPTS) {
+                        return CompletableFuture.failedFuture(new BoundedWork.Overloaded("enrollment with keys"));
+                    }
+                    return CompletableFuture.runAsync(
+                                    () -> {},
+                                    CompletableFuture.delayedExecutor(
+                                            backoff.next().toMillis(), TimeUnit.MILLISECONDS))
+                            .thenCompose(later -> store(secret, host, signed, source, backoff));
+                });
+    }
+
+    private Identity identity(IdentityId id, EnrollmentKey key, String host) {
+        Map<String, Object> tags = new HashMap<>(Map.of(KEY_TAG, key.name()));
+        if (key.ephemeralTimeout() != null) {
+            tags.put(Ephemeral.TAG, key.ephemeralTimeout());
+        }
+        return Identities.unconfigured(
+                id,
+                Meta.created(clock.instant(), tags),
+                name(key, host),
+                Identities.TYPE_DEFAULT,
+                key.roleAttributes(),
+                null);
+    }
+
+    /**
+     * Commands, network files and addressable terminators select identities by name, also ones that are yet to be
+     * created. So a machine chooses neither the start nor the end of its name.
+     */
+    private String name(EnrollmentKey key, String host) {
+        String label = host.substring(0, Math.min(host.length(), MAX_HOST_LENGTH))
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("(?s)\\..*", "")
+                .replaceAll("[^a-z0-9-]", "");
+        byte[] suffix = new byte[4];
+        random.nextBytes(suffix);
+        return key.name() + (label.isEmpty() ? "" : "-" + label) + "-"
+                + HexFormat.of().formatHex(suffix);
+    }
+}
