@@ -1,0 +1,124 @@
+package io.zitipekko.actors.tunneler.dns;
+
+import io.zitipekko.actors.tunneler.dns.NameServer.Transport;
+import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.dial.Datagram;
+import io.zitipekko.transport.dial.UdpSocket;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.SharedKillSwitch;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.Tcp;
+import org.apache.pekko.util.ByteString;
+
+/** The UDP and TCP sockets of a {@link NameServer}. */
+public final class NameListener {
+    /**
+     * On loopback, so that a client learns at once when the tunneler is gone, and asks its next name server. Not
+     * 127.0.0.1, where a local cache often listens.
+     */
+    public static final InetSocketAddress DEFAULT_ADDRESS = new InetSocketAddress("127.0.0.153", 53);
+
+    private static final int MAX_CONNECTIONS = 256;
+    private static final int QUERIES_PER_CONNECTION = 16;
+    private static final Duration IDLE = Duration.ofSeconds(10);
+    /** More than can wait for others, so that a silent upstream never delays the name of a service. */
+    private static final int OPEN_DATAGRAMS = 2 * (Upstreams.MAX_QUERIES + OverlayQueries.MAX_QUERIES);
+
+    private final ActorSystem system;
+    private final NameServer server;
+    private final SharedKillSwitch stop = KillSwitches.shared("name-server");
+    private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
+    /** Completes when all addresses are free again. Guarded by this. */
+    private CompletionStage<Done> released = CompletableFuture.completedStage(Done.done());
+
+    private NameListener(ActorSystem system, NameServer server) {
+        this.system = system;
+        this.server = server;
+    }
+
+    /** Listens at all addresses, or fails and listens at none. */
+    public static CompletionStage<NameListener> open(
+            ClassicActorSystemProvider system, NameServer server, List<InetSocketAddress> addresses) {
+        NameListener listener = new NameListener(system.classicSystem(), server);
+        CompletionStage<NameListener> opened = CompletableFuture.completedStage(listener);
+        for (InetSocketAddress address : addresses) {
+            opened = opened.thenCompose(same -> listener.openUdp(address)
+                    .thenCompose(bound -> listener.openTcp(address))
+                    .thenApply(bound -> same)
+                    .exceptionallyCompose(failure -> listener.close()
+                            .thenCompose(closed ->
+                                    CompletableFuture.failedStage(new IOException("the name server cannot listen at "
+                                            + AddressText.of(address) + ": " + Explanation.of(failure))))));
+        }
+        return opened;
+    }
+
+    /** Answers the datagrams of one client, such as an intercepted one. Replies may overtake each other. */
+    public static Flow<ByteString, ByteString, NotUsed> datagrams(NameServer server) {
+        return Flow.of(ByteString.class)
+                .mapAsyncUnordered(OPEN_DATAGRAMS, query -> server.answer(query, Transport.UDP))
+                .mapConcat(reply -> reply.stream().toList());
+    }
+
+    /** Answers the bytes of one TCP connection. Fails after 10 s without a whole query. */
+    public static Flow<ByteString, ByteString, NotUsed> connection(NameServer server) {
+        return DnsBytes.unframing(NameServer.MAX_QUERY_BYTES)
+                .idleTimeout(IDLE)
+                .mapAsyncUnordered(QUERIES_PER_CONNECTION, query -> server.answer(query, Transport.TCP))
+                .mapConcat(reply -> reply.map(DnsBytes::framed).stream().toList())
+                .backpressureTimeout(IDLE);
+    }
+
+    /** Completes when the addresses are free. */
+    public synchronized CompletionStage<Done> close() {
+        stop.shutdown();
+        return released;
+    }
+
+    private CompletionStage<Void> openUdp(InetSocketAddress address) {
+        Flow<Datagram, Datagram, NotUsed> replies = Flow.of(Datagram.class)
+                .mapAsyncUnordered(OPEN_DATAGRAMS, query -> server.answer(query.data(), Transport.UDP)
+                        .thenApply(reply -> reply.map(data -> new Datagram(query.peer(), data, query.local()))))
+                .mapConcat(reply -> reply.stream().toList())
+                .via(stop.flow());
+        return UdpSocket.bind(system, address).join(replies).run(system).thenAccept(bound -> await(bound.closed()));
+    }
+
+    private CompletionStage<Void> openTcp(InetSocketAddress address) {
+        return Tcp.get(system)
+                .bind(address.getAddress().getHostAddress(), address.getPort(), 128, List.of(), true, Optional.empty())
+                .via(stop.flow())
+                .to(Sink.foreach(this::accept))
+                .run(system)
+                .thenAccept(bound -> await(bound.whenUnbound()));
+    }
+
+    private void accept(Tcp.IncomingConnection client) {
+        if (connections.tryAcquire()) {
+            var unused = client.handleWith(
+                            connection(server).via(stop.flow()).watchTermination((nothing, ended) -> ended), system)
+                    .whenComplete((done, failure) -> connections.release());
+        } else {
+            client.handleWith(Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()), system);
+        }
+    }
+
+    private synchronized void await(CompletionStage<Done> free) {
+        released = released.thenCombine(free, (first, second) -> first);
+    }
+}

@@ -1,0 +1,60 @@
+package io.zitipekko.actors.tunneler.dns;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The names that lead to services. All are {@linkplain HostNames#normalized normalized}.
+ *
+ * @param plain names of single hosts
+ * @param domains {@code example.com} for {@code *.example.com}, which covers any depth but not the domain itself
+ * @param exempt names that keep their real addresses, such as those of controllers and routers
+ */
+public record WantedNames(Set<String> plain, Set<String> domains, Set<String> exempt) {
+    public static final WantedNames NONE = new WantedNames(Set.of(), Set.of(), Set.of());
+
+    public WantedNames {
+        plain = Set.copyOf(plain);
+        domains = Set.copyOf(domains);
+        exempt = Set.copyOf(exempt);
+    }
+
+    /** Takes addresses as configs have them, and skips all that are neither names nor wildcards. */
+    public static WantedNames of(Collection<String> addresses, Collection<String> exempt) {
+        Set<String> plain = new HashSet<>();
+        Set<String> domains = new HashSet<>();
+        for (String address : addresses) {
+            String text = address.strip();
+            if (text.startsWith("*.")) {
+                HostNames.normalized(text.substring(2)).ifPresent(domains::add);
+            } else {
+                HostNames.normalized(text).ifPresent(plain::add);
+            }
+        }
+        Set<String> real = exempt.stream()
+                .flatMap(name -> HostNames.normalized(name).stream())
+                .collect(Collectors.toSet());
+        plain.removeAll(real);
+        return new WantedNames(plain, domains, real);
+    }
+
+    boolean covers(String name) {
+        return plain.contains(name) || domainOf(name).isPresent();
+    }
+
+    /** The longest wildcard domain above this name. */
+    Optional<String> domainOf(String name) {
+        if (!domains.isEmpty() && !exempt.contains(name)) {
+            for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+                String domain = name.substring(dot + 1);
+                if (domains.contains(domain)) {
+                    return Optional.of(domain);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

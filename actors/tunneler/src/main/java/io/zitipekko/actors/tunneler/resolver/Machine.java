@@ -1,0 +1,115 @@
+package io.zitipekko.actors.tunneler.resolver;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The files and programs of the system. All methods block.
+ *
+ * @param root {@code /}, except in tests
+ */
+record Machine(Path root) {
+    static final Machine THIS = new Machine(Path.of("/"));
+
+    private static final int MAX_BYTES = 1 << 20;
+    private static final int TIMEOUT_SECONDS = 10;
+
+    Path resolvConf() {
+        return root.resolve("etc/resolv.conf");
+    }
+
+    /** One character for each byte, so that the text can be written back unchanged. Empty if there is no such file. */
+    static String read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new IOException(file + " is larger than 1 MiB");
+            }
+            return new String(bytes, StandardCharsets.ISO_8859_1);
+        } catch (NoSuchFileException missing) {
+            return "";
+        }
+    }
+
+    /** Empty if the file is unreadable, as it then is for the system's resolver too. */
+    String text(String file) {
+        try {
+            return read(root.resolve(file));
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
+    /** The sorted names in a folder; none if it is unreadable. */
+    List<String> names(String folder) {
+        String[] names = root.resolve(folder).toFile().list();
+        return names == null ? List.of() : Stream.of(names).sorted().toList();
+    }
+
+    /** Ignores {@code PATH}, which for most users lacks {@code sbin}. */
+    Optional<Path> program(String name) {
+        return Stream.of("usr/sbin", "usr/bin", "sbin", "bin", "run/current-system/sw/bin")
+                .map(folder -> root.resolve(folder).resolve(name))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /** @throws IOException with the program's output, if it fails */
+    void run(String program, List<String> arguments, String input) throws IOException {
+        List<String> command = new ArrayList<>(arguments);
+        command.add(
+                0,
+                program(program)
+                        .orElseThrow(() -> new IOException(program + " is not installed"))
+                        .toString());
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (InputStream output = process.getInputStream()) {
+            try (OutputStream in = process.getOutputStream()) {
+                in.write(input.getBytes(StandardCharsets.US_ASCII));
+            }
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException(program + " did not end within " + TIMEOUT_SECONDS + " s");
+            }
+            if (process.exitValue() != 0) {
+                byte[] said = output.readNBytes(Math.min(500, output.available()));
+                throw new IOException(program + " failed: " + new String(said, StandardCharsets.UTF_8).strip());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(program + " was interrupted", e);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /**
+     * Whether we use a file of the first process, but not its network, as after {@code ip netns exec}. An entry in that
+     * file would name a server that the rest of the machine cannot reach.
+     */
+    boolean sharesWithAnotherNetwork(String file) {
+        try {
+            // Unlike /proc/1/ns/net, every user may look at this file, and each namespace has its own.
+            Object theirs = Files.getAttribute(root.resolve("proc/1/net/dev"), "unix:ino");
+            return !theirs.equals(Files.getAttribute(root.resolve("proc/self/net/dev"), "unix:ino"))
+                    && Files.isSameFile(
+                            root.resolve(file), root.resolve("proc/1/root").resolve(inRoot(file)));
+        } catch (IOException hidden) {
+            return false;
+        }
+    }
+
+    /** Without links, because an absolute one would lead back to our own root. */
+    private Path inRoot(String file) throws IOException {
+        return root.toRealPath().relativize(root.resolve(file).toRealPath());
+    }
+}

@@ -1,0 +1,178 @@
+package io.zitipekko.actors.tunneler.resolver;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.zitipekko.actors.tunneler.dns.PoolRange;
+import io.zitipekko.actors.tunneler.dns.WantedNames;
+import io.zitipekko.actors.tunneler.resolver.SystemResolver.Check;
+import io.zitipekko.actors.tunneler.resolver.SystemResolver.Method;
+import io.zitipekko.actors.tunneler.resolver.SystemResolver.Settings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The machine is a temporary folder. */
+@EnabledOnOs(OS.LINUX)
+class SystemResolverTest {
+    private static final InetSocketAddress SERVER = new InetSocketAddress("127.0.0.153", 53);
+    private static final PoolRange POOL = PoolRange.parse(PoolRange.DEFAULT);
+    private static final String OURS = "nameserver 127.0.0.153 # added by ziti-pekko\n";
+    private static final String FILE = "etc/resolv.conf";
+
+    private final List<List<InetSocketAddress>> intercepted = new ArrayList<>();
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private Machine machine;
+
+    @BeforeEach
+    void createMachine(@TempDir Path root) throws IOException {
+        machine = new Machine(root);
+        Files.createSymbolicLink(Files.createDirectory(root.resolve("bin")).resolve("sh"), Path.of("/bin/sh"));
+        write(FILE, "nameserver 192.0.2.1\n");
+    }
+
+    private Path write(String file, String text) throws IOException {
+        Path path = machine.root().resolve(file);
+        Files.createDirectories(path.getParent());
+        return Files.writeString(path, text, ISO_8859_1);
+    }
+
+    private SystemResolver started() {
+        Settings settings = new Settings(SERVER, POOL, List.of(Method.values()), false, Optional.of(intercepted::add));
+        SystemResolver resolver =
+                new SystemResolver(machine, settings, () -> machine.text(FILE).startsWith(OURS), () -> now);
+        resolver.keep();
+        resolver.check();
+        return resolver;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "nameserver 192.0.2.1\n\n\n",
+                "\u00ef\u00bb\u00bfnameserver 192.0.2.1\r\noptions rotate\r\n# caf\u00e9 %s \\n\r\n",
+                "search a\nnameserver 192.0.2.1\nnameserver 192.0.2.2\nnameserver ::1\noptions ndots:2 rotate\n"
+            })
+    void theFileIsRestoredExactlyByUsAndByTheWatchdog(String original) throws IOException {
+        write(FILE, original);
+        try (EditedFile orderly = new EditedFile(machine, SERVER.getAddress(), false)) {
+            orderly.keep(WantedNames.NONE);
+            assertThat(machine.text(FILE)).startsWith(OURS).doesNotContainPattern("(?m)^options.*rotate");
+        }
+        assertThat(machine.text(FILE)).isEqualTo(original);
+
+        EditedFile killed = new EditedFile(machine, SERVER.getAddress(), true);
+        killed.keep(WantedNames.NONE);
+        assertThat(machine.text(FILE)).startsWith(OURS).doesNotContain("\nnameserver");
+        killed.watchdog.release();
+
+        await().pollInterval(Duration.ofMillis(10))
+                .until(() -> machine.text(FILE).equals(original));
+    }
+
+    @Test
+    void aRewrittenFileIsEditedAgainAndItsNewServersAreUsed() throws IOException {
+        MachineNameServers servers = new MachineNameServers(machine, () -> now);
+        try (SystemResolver resolver = started()) {
+            assertThat(resolver.status())
+                    .isEqualTo(new SystemResolver.Status(Optional.of(Method.FILE), Check.PASSED, List.of()));
+            assertThat(servers.get()).hasToString("[udp://192.0.2.1:53]");
+            Files.delete(machine.resolvConf());
+            Files.createSymbolicLink(machine.resolvConf(), write("run/nm/resolv.conf", "nameserver 192.0.2.9\n"));
+            now = now.plusSeconds(1);
+
+            resolver.keep();
+            resolver.keep();
+
+            assertThat(machine.text(FILE)).isEqualTo(OURS + "nameserver 192.0.2.9\n");
+            assertThat(servers.get()).hasToString("[udp://192.0.2.9:53]");
+        }
+        assertThat(machine.resolvConf()).isSymbolicLink().hasContent("nameserver 192.0.2.9\n");
+    }
+
+    @Test
+    void editsOfAnEarlierProcessAreSwept() throws IOException {
+        write(FILE, "nameserver 127.0.0.9 # added by ziti-pekko\n#ziti-pekko# nameserver 192.0.2.1\n");
+
+        started().close();
+
+        assertThat(machine.text(FILE)).isEqualTo("nameserver 192.0.2.1\n");
+    }
+
+    @Test
+    void theResolvedOfAnotherNamespaceIsLeftAloneAndItsPortIsIntercepted() throws IOException {
+        Files.delete(machine.resolvConf());
+        Files.createSymbolicLink(
+                machine.resolvConf(), write("run/systemd/resolve/stub-resolv.conf", "nameserver 127.0.0.53\n"));
+        write("run/systemd/resolve/io.systemd.Resolve", "");
+        // A connection to it is listed in the client's namespace.
+        write(
+                "proc/self/net/unix",
+                "00: 00000003 00000000 00000000 0001 03 77 /run/systemd/resolve/io.systemd.Resolve\n");
+
+        try (SystemResolver resolver = started()) {
+            assertThat(resolver.status().method()).hasValue(Method.INTERCEPTION);
+            assertThat(resolver.status().check()).isEqualTo(Check.FAILED);
+            assertThat(resolver.status().advice())
+                    .contains("cannot use systemd-resolved: it does not run in this network namespace")
+                    .anyMatch(line -> line.endsWith("belongs to systemd-resolved"));
+        }
+        assertThat(intercepted).containsExactly(List.of(new InetSocketAddress("127.0.0.53", 53)), List.of());
+    }
+
+    @Test
+    void aFileSharedWithAnotherNetworkNamespaceIsLeftAlone() throws IOException {
+        write("proc/1/net/dev", "");
+        write("proc/self/net/dev", "");
+        Files.createSymbolicLink(machine.root().resolve("proc/1/root"), machine.root());
+
+        try (SystemResolver resolver = started()) {
+            assertThat(machine.text(FILE)).isEqualTo("nameserver 192.0.2.1\n");
+            assertThat(resolver.status().advice()).anyMatch(line -> line.contains("/etc/netns/"));
+        }
+    }
+
+    @Test
+    void whatHidesNamesIsReported() throws IOException {
+        WantedNames names = WantedNames.of(List.of("nas.local", "db.ziti"), List.of());
+        write("etc/nsswitch.conf", "hosts: files mdns4_minimal [NOTFOUND=return] dns\n");
+        write("etc/hosts", "127.0.0.1 localhost DB.ziti # nas.local\n");
+
+        assertThat(NameCheck.obstacles(machine, names))
+                .satisfiesExactly(line -> assertThat(line).contains("mDNS", "nas.local"), line -> assertThat(line)
+                        .contains("/etc/hosts", "db.ziti"));
+        write("etc/nsswitch.conf", "hosts: files # dns\n");
+        assertThat(NameCheck.obstacles(machine, WantedNames.NONE))
+                .singleElement()
+                .asString()
+                .contains("add 'dns'");
+    }
+
+    @Test
+    void routingDomainsAreExactUnlessThereAreTooMany() {
+        Stream<String> many = IntStream.range(0, 2_000).mapToObj(i -> "s" + i + ".apps.example");
+        List<String> names = Stream.concat(many, Stream.of("db.eu.example", "*.corp", "redis"))
+                .toList();
+
+        assertThat(RoutingDomains.of(WantedNames.of(names, List.of()), POOL))
+                .startsWith("ziti-pekko.internal", "~apps.example", "~corp", "~db.eu.example", "~64.100.in-addr.arpa")
+                .endsWith("~127.100.in-addr.arpa");
+    }
+}

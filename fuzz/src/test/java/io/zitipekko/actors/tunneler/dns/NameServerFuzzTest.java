@@ -1,0 +1,100 @@
+package io.zitipekko.actors.tunneler.dns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.zitipekko.fuzz.Bounds;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+
+/** DNS messages from clients and upstreams, and the JSON of resolver connections: nothing throws, and replies are valid. */
+class NameServerFuzzTest {
+    private static final ByteString QUERY = ByteString.fromArray(query("db.ziti.", Type.MX));
+
+    private static byte[] query(String name, int type) {
+        Message query = Message.newQuery(Record.newRecord(Name.fromConstantString(name), type, DClass.IN));
+        query.getHeader().setID(7);
+        query.addRecord(new OPTRecord(1232, 0, 0), Section.ADDITIONAL);
+        return query.toWire();
+    }
+
+    static Stream<byte[]> messages() {
+        return Stream.of(
+                query("db.ziti.", Type.A),
+                query("a.corp.", Type.AAAA),
+                query("_a._tcp.corp.", Type.SRV),
+                query("9.0.64.100.in-addr.arpa.", Type.PTR),
+                query("0.".repeat(32) + "ip6.arpa.", Type.PTR),
+                query("x.check.ziti-pekko.internal.", Type.A));
+    }
+
+    static Stream<byte[]> payloads() {
+        return Stream.of(15, 16, 33)
+                .map(type -> ("{'id':7,'question':[{'name':'a.corp','type':" + type + "}],'answer':[{'type':" + type
+                                + ",'ttl':9,'data':'b.corp','priority':1,'weight':2,'port':3}]}")
+                        .replace('\'', '"')
+                        .getBytes(StandardCharsets.UTF_8));
+    }
+
+    @MethodSource("messages")
+    @FuzzTest
+    void aQueryGetsAValidReplyOrNone(byte[] bytes) {
+        ByteString message = ByteString.fromArray(bytes);
+        AddressPool pool = new AddressPool(
+                PoolRange.parse(PoolRange.DEFAULT), Optional.empty(), Optional.empty(), InstantSource.system());
+        pool.want(WantedNames.of(List.of("db.ziti", "*.corp"), List.of()));
+        // The dial fails before it needs an actor system.
+        OverlayQueries overlay = new OverlayQueries(null, domain -> {
+            throw new IllegalStateException("no host");
+        });
+        NameServer server = new NameServer(pool, Forwarding.NONE, overlay, NameServer.Unanswerable.REFUSED);
+        Bounds.hold(bytes.length, () -> {
+            server.answer(message, NameServer.Transport.UDP)
+                    .toCompletableFuture()
+                    .join()
+                    .ifPresent(reply -> {
+                        assertThat(DnsBytes.parse(reply)).isPresent();
+                        assertThat(DnsBytes.id(reply)).isEqualTo(DnsBytes.id(message));
+                    });
+            if (DnsBytes.answers(message, QUERY)) {
+                assertThat(DnsBytes.id(message)).isEqualTo(7);
+            }
+        });
+    }
+
+    @MethodSource("payloads")
+    @FuzzTest
+    void aPayloadGetsAValidReplyAndYieldsValidRecords(byte[] bytes) {
+        ByteString payload = ByteString.fromArray(bytes);
+        Bounds.hold(bytes.length, () -> {
+            ByteString reply = ResolverHost.answer(payload, name -> true, CompletableFuture::completedStage)
+                    .toCompletableFuture()
+                    .join();
+            assertThat(ResolverMessage.decode(reply)).isPresent();
+            ResolverMessage.decode(payload).stream()
+                    .flatMap(message -> message.answers().stream())
+                    .flatMap(answer -> answer.toRecord(Name.root).stream())
+                    .forEach(record -> assertThat(DnsBytes.parse(DnsBytes.of(holding(record))))
+                            .isPresent());
+        });
+    }
+
+    private static Message holding(Record record) {
+        Message message = new Message(7);
+        message.addRecord(record, Section.ANSWER);
+        return message;
+    }
+}
