@@ -207,7 +207,7 @@ public final class AddressPool implements AutoCloseable {
             return;
         }
         lastSweep = now;
-        for (Entry entry : byName.values()) {
+        for (Entry entry : List.copyOf(byName.values())) {
             if (now - entry.used > HOLD.toMillis() && !wanted.plain().contains(entry.name)) {
                 byName.remove(entry.name);
                 bySlot.remove(entry.slot);
