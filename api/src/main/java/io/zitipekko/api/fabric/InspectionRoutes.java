@@ -1,5 +1,7 @@
 package io.zitipekko.api.fabric;
 
+import io.zitipekko.transport.control.StackDump;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -150,6 +152,7 @@ final class InspectionRoutes {
                             .put("version", router.version().version()));
                     values.put(name, routers.toString());
                 }
+                case "stackdump" -> values.computeIfAbsent(name, once -> StackDump.ofProcess());
                 case "connected-peers" ->
                     membership.ifPresent(cluster -> values.put(
                             name, peers(cluster.members(), controllerId).toString()));

@@ -1,5 +1,9 @@
 package io.zitipekko.command;
 
+import io.zitipekko.command.edge.DeleteEntities;
+import io.zitipekko.command.edge.list.ListEntities;
+import io.zitipekko.command.edge.login.SessionOptions;
+
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.command.application.EnrollCommand;
 import io.zitipekko.command.application.HostCommand;
@@ -39,10 +43,15 @@ import picocli.CommandLine.Command;
     ControllerCommand.class,
     RouterCommand.class,
     PkiCommand.class,
-    CreateFileCommand.class,
     EdgeCommand.class,
     FabricCommand.class,
-    EnrollCommand.class,
+    Shortcuts.Login.class,
+ ListEntities.OfEdge.class,
+ CreateFileCommand.class,
+ Shortcuts.Update.class,
+ DeleteEntities.OfEdge.class,
+ Shortcuts.Enroll.class,
+ Shortcuts.Run.class,
     ProxyCommand.class,
     HostCommand.class,
     AgentCommand.class,
@@ -57,6 +66,10 @@ public final class Main {
 
     /** How long the JDK remembers the addresses of a name, in seconds. It reads this property at its first look-up. */
     private static final String NAMES_REMEMBERED = "networkaddress.cache.ttl";
+
+    /** The commands that use the saved login. */
+    private static final Set<String> ADMINISTRATION = Set.of(
+            "edge fabric ops login list ls create update delete invite expose unexpose explain status export plan apply".split(" "));
 
     private Main() {}
 
@@ -79,11 +92,12 @@ public final class Main {
             Security.setProperty(NAMES_REMEMBERED, "1");
             Security.setProperty("networkaddress.cache.negative.ttl", "1");
         }
-        if (args.length > 0 && args[0].equals("quickstart")) {
+        List<String> command = Shortcuts.usual(args);
+        if (command.get(0).equals("quickstart")) {
             QuickstartCommand.quietenNodes();
         }
-        boolean node = args.length > 0 && Set.of("controller", "router").contains(args[0]);
-        if (node && args.length > 1 && args[1].equals("run") && isVerbose(args)) {
+        boolean node = Set.of("controller", "router").contains(command.get(0));
+        if (node && command.get(1).equals("run") && isVerbose(args)) {
             System.setProperty(QuickstartCommand.LOG_LEVEL, "DEBUG");
         }
         ProcessLog.start();
@@ -107,9 +121,10 @@ public final class Main {
      * only. The nodes of a quickstart are all on this machine.
      */
     static boolean usesProxyOfEnvironment(String... args) {
-        return args.length > 0
-                && (Set.of("edge", "fabric", "ops", "enroll").contains(args[0])
-                        || args[0].equals("router") && args.length > 1 && args[1].equals("enroll"));
+        List<String> command = Shortcuts.usual(args);
+        return ADMINISTRATION.contains(command.get(0))
+                || command.get(0).equals("enroll")
+                || command.equals(List.of("router", "enroll"));
     }
 
     private static boolean isVerbose(String[] args) {
@@ -137,6 +152,10 @@ public final class Main {
                     return new WrongArguments().handleParseException(e, args);
                 });
         OptionAliases.addTo(line);
+        line.getSubcommands().values().stream()
+                .distinct()
+                .filter(command -> ADMINISTRATION.contains(command.getCommandName()))
+                .forEach(SessionOptions::addTo);
         CommandGroups.addTo(line);
         line.setExecutionStrategy(parsed -> {
             parsed.asCommandLineList().forEach(LogOptions::apply);
@@ -145,7 +164,7 @@ public final class Main {
             } catch (IllegalArgumentException e) {
                 throw new CommandLine.ParameterException(line, e.getMessage(), e);
             }
-            return new CommandLine.RunLast().execute(parsed);
+            return SessionOptions.during(parsed, () -> new CommandLine.RunLast().execute(parsed));
         });
         line.setExecutionExceptionHandler((e, command, parsed) -> {
             command.getErr().println("ziti-pekko: " + TerminalText.lines(Explanation.of(e)));

@@ -1,5 +1,7 @@
 package io.zitipekko.command;
 
+import io.zitipekko.command.edge.login.SessionOptions;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,7 +28,8 @@ final class CliReference {
 
             - Every command accepts `--help` and `--version`.
             - The exit code is 0 on success, 1 on failure and 2 for invalid arguments.
-            - `edge`, `fabric` and `ops` use the session that `edge login` saved.
+            - Commands that manage a network use the session that `login` saved. They accept `-i, --cli-identity NAME` for another saved login,
+              `--timeout SECONDS` for each request, `--output-request-json` to print the requests' bodies, and `--verbose` to print their status.
             - An option shown with `[=BOOL]` takes `true` or `false`; on its own it means `true`.
             - Lists are comma-separated. Durations look like `30s`, `5m` or `24h`.
             - Config files and environment variables are in the [configuration reference](configuration.md).
@@ -37,6 +40,9 @@ final class CliReference {
 
     /** The command that describes an option, by the field or method that declares it. */
     private final Map<Object, CommandSpec> describedAt = new HashMap<>();
+
+    /** Where a class was described. Its other spellings refer to that place. */
+    private final Map<Class<?>, CommandSpec> first = new HashMap<>();
 
     private CliReference() {}
 
@@ -53,6 +59,11 @@ final class CliReference {
 
     private void describe(CommandSpec command, String heading) {
         page.append("\n").append(heading).append(" ").append(path(command)).append("\n\n");
+        CommandSpec same = first.putIfAbsent(command.userObject().getClass(), command);
+        if (same != null) {
+            page.append("Same as ").append(link(same)).append(".\n");
+            return;
+        }
         page.append(text(command.usageMessage().description()));
         if (command.usageMessage().footer().length > 0) {
             page.append(" ").append(text(command.usageMessage().footer()));
@@ -64,7 +75,14 @@ final class CliReference {
         }
         page.append("\n");
         arguments(command);
-        subcommands(command).forEach(each -> describe(each, "###"));
+        Map<Boolean, List<CommandSpec>> known = subcommands(command).stream()
+                .collect(Collectors.partitioningBy(each -> first.containsKey(each.userObject().getClass())));
+        if (!known.get(true).isEmpty()) {
+            page.append(known.get(true).stream()
+                    .map(each -> "[" + each.name() + "]" + link(first.get(each.userObject().getClass())).replaceFirst(".*]", ""))
+                    .collect(Collectors.joining(", ", "\nSubcommands that are described above: ", ".\n")));
+        }
+        known.get(false).forEach(each -> describe(each, "###"));
     }
 
     private void arguments(CommandSpec command) {
@@ -75,11 +93,11 @@ final class CliReference {
         List<OptionSpec> own = new ArrayList<>();
         Map<CommandSpec, List<String>> shared = new LinkedHashMap<>();
         for (OptionSpec option : options(command)) {
-            CommandSpec first = describedAt.putIfAbsent(option.userObject(), command);
-            if (first == null) {
+            CommandSpec earlier = describedAt.putIfAbsent(option.userObject(), command);
+            if (earlier == null) {
                 own.add(option);
             } else {
-                shared.computeIfAbsent(first, each -> new ArrayList<>()).add(name(option));
+                shared.computeIfAbsent(earlier, each -> new ArrayList<>()).add(name(option));
             }
         }
         if (!parameters.isEmpty() || !own.isEmpty()) {
@@ -131,6 +149,7 @@ final class CliReference {
     private static List<OptionSpec> options(CommandSpec command) {
         return command.options().stream()
                 .filter(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp())
+                .filter(each -> !SessionOptions.class.equals(each.userObject()))
                 .sorted(Comparator.comparing(each -> name(each).replaceFirst("^-+", "")))
                 .toList();
     }

@@ -86,7 +86,7 @@ class MainIT {
 
     @Test
     void anUnknownCommandMayBeOneOfOpenZitisCommandLine() {
-        assertThat(refused("edge", "db", "snapshot"))
+        assertThat(refused("ops", "db", "compact"))
                 .contains("unknown command 'db';")
                 .contains("'ziti' CLI may have it");
         assertThat(refused("pki", "unknown")).doesNotContain("'ziti'");

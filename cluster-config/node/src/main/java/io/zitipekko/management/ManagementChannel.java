@@ -121,7 +121,8 @@ public final class ManagementChannel implements AutoCloseable {
         }
     }
 
-    private int send(int contentType, byte[] body) {
+    /** Sends a request that has no reply, and returns its sequence number. */
+    public int send(int contentType, byte[] body) {
         int sent = ++sequence;
         socket.send(MessageFraming.encode(Message.of(contentType, Headers.EMPTY, body), sent)
                 .toArray());

@@ -44,20 +44,25 @@ import org.slf4j.LoggerFactory;
 public final class ManagementClient {
     private static final Logger LOG = LoggerFactory.getLogger(ManagementClient.class);
     private static final String MANAGEMENT = "/edge/management/v1/";
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final String FABRIC = "/fabric/v1/";
+    private static final Duration TIMEOUT = RequestSettings.DEFAULTS.timeout();
     private static final int LARGEST_ANSWER = 64 << 20;
     private static final int MISSING = 404;
     /** Answers to the end of a session that has ended already. */
     private static final Set<Integer> ENDED_BEFORE = Set.of(401, MISSING);
     /** Collections whose entities have an id but no name. */
     private static final Set<String> NAMELESS =
-            Set.of("api-sessions", "authenticators", "enrollments", "revocations", "sessions", "terminators");
+            Set.of("api-sessions", "authenticators", "circuits", "enrollments", "links", "revocations", "sessions", "terminators");
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ControllerAddresses controllers;
     private final List<Map.Entry<String, String>> credentials;
     private final HttpsCalls http;
+    private final RequestSettings settings;
+
+    /** Path of the API that has the collections. */
+    private final String base;
 
     /**
      * @param url URL of the controller's API, e.g. {@code https://localhost:1280}
@@ -76,7 +81,7 @@ public final class ManagementClient {
      * @param tls trusted authorities, and the client certificate if the API session needs one
      */
     public ManagementClient(String url, List<Map.Entry<String, String>> credentials, SSLContext tls) {
-        this(List.of(url), credentials, tls, moved -> {});
+        this(List.of(url), credentials, tls, moved -> {}, RequestSettings.DEFAULTS);
     }
 
     /**
@@ -86,10 +91,44 @@ public final class ManagementClient {
      * @param moved is told the URL of the controller that gets the requests from now on
      */
     public ManagementClient(
-            List<String> urls, List<Map.Entry<String, String>> credentials, SSLContext tls, Consumer<String> moved) {
+            List<String> urls, List<Map.Entry<String, String>> credentials, SSLContext tls, Consumer<String> moved, RequestSettings settings) {
         this.controllers = new ControllerAddresses(urls, moved);
         this.credentials = List.copyOf(credentials);
-        this.http = new HttpsCalls(tls, TIMEOUT, LARGEST_ANSWER);
+        this.http = new HttpsCalls(tls, settings.timeout(), LARGEST_ANSWER);
+        this.settings = settings;
+        this.base = MANAGEMENT;
+    }
+
+    private ManagementClient(ManagementClient other, RequestSettings settings, String base) {
+        this.controllers = other.controllers;
+        this.credentials = other.credentials;
+        this.http = other.http;
+        this.settings = settings;
+        this.base = base;
+    }
+
+    /** The same client for the collections of the fabric API. */
+    public ManagementClient inFabric() {
+        return new ManagementClient(this, settings, FABRIC);
+    }
+
+    /** The same client for the collections of the management API. */
+    public ManagementClient inEdge() {
+        return new ManagementClient(this, settings, MANAGEMENT);
+    }
+
+    /** The same client for requests that change nothing although they are no GET. A read-only login may send them. */
+    public ManagementClient withoutEffect() {
+        return new ManagementClient(this, settings.withReadOnly(false), base);
+    }
+
+    /** @throws ManagementException if the login is read-only */
+    public ManagementClient requireWritable() {
+        if (settings.readOnly()) {
+            throw new ManagementException(
+                    "this login is read-only, so nothing was changed: log in again without --read-only, or choose another login with -i");
+        }
+        return this;
     }
 
     /** The URL of a controller's management API. */
@@ -137,11 +176,11 @@ public final class ManagementClient {
     }
 
     public JsonNode get(String path) {
-        return send("GET", MANAGEMENT + path, null);
+        return send("GET", base + path, null);
     }
 
     public JsonNode create(String collection, ObjectNode body) {
-        return send("POST", MANAGEMENT + collection, body);
+        return send("POST", base + collection, body);
     }
 
     /**
@@ -149,7 +188,7 @@ public final class ManagementClient {
      * revokes such tokens at the OpenID provider, also when the access token has expired.
      */
     public void endSession() {
-        exchange("DELETE", MANAGEMENT + "current-api-session", null, "application/json", ENDED_BEFORE);
+        withoutEffect().exchange("DELETE", MANAGEMENT + "current-api-session", null, "application/json", ENDED_BEFORE);
     }
 
     /** The external JWT signers whose tokens the network accepts. Needs no API session. */
@@ -159,12 +198,12 @@ public final class ManagementClient {
 
     /** Changes the given fields of an entity. Returns the whole answer. */
     public JsonNode patch(String collection, String id, ObjectNode fields) {
-        return exchange("PATCH", MANAGEMENT + collection + "/" + id, fields);
+        return exchange("PATCH", base + collection + "/" + id, fields);
     }
 
     /** Replaces an entity. Fields that are absent get their defaults. Returns the whole answer. */
     public JsonNode replace(String collection, String id, ObjectNode entity) {
-        return exchange("PUT", MANAGEMENT + collection + "/" + id, entity);
+        return exchange("PUT", base + collection + "/" + id, entity);
     }
 
     /**
@@ -184,13 +223,18 @@ public final class ManagementClient {
     }
 
     public void delete(String collection, String id) {
-        send("DELETE", MANAGEMENT + collection + "/" + id, null);
+        send("DELETE", base + collection + "/" + id, null);
     }
 
     /** Deletes an entity if it exists. Returns whether it did. */
     public boolean deleteIfPresent(String collection, String id) {
+        return deleteIfPresent(collection, id, null);
+    }
+
+    /** @param options body of the request */
+    public boolean deleteIfPresent(String collection, String id, @Nullable ObjectNode options) {
         JsonNode answer =
-                exchange("DELETE", MANAGEMENT + collection + "/" + id, null, "application/json", Set.of(MISSING));
+                exchange("DELETE", base + collection + "/" + id, options == null ? null : options.toString(), "application/json", Set.of(MISSING));
         if (!answer.has("error")) {
             return true;
         }
@@ -210,7 +254,7 @@ public final class ManagementClient {
 
     /** An operation of the fabric API, such as {@code cluster/add-member}. */
     public JsonNode fabric(String method, String path, @Nullable ObjectNode body) {
-        return send(method, "/fabric/v1/" + path, body);
+        return send(method, FABRIC + path, body);
     }
 
     /** Opens a management channel, for events and validations. Only administrators may do that. */
@@ -260,7 +304,12 @@ public final class ManagementClient {
     /** The first 500 entities of the fabric API that a filter selects, with their {@code meta}. */
     public JsonNode listFabric(String collection, String filter) {
         String query = filter.isBlank() ? "" : "&filter=" + URLEncoder.encode(filter, StandardCharsets.UTF_8);
-        return exchange("GET", "/fabric/v1/" + collection + "?limit=500" + query, null);
+        return exchange("GET", FABRIC + collection + "?limit=500" + query, null);
+    }
+
+    /** Any operation of this client's API. Returns the whole answer. */
+    public JsonNode call(String method, String path, @Nullable ObjectNode body) {
+        return exchange(method, base + path, body);
     }
 
     /** One open circuit, with the number of all open circuits in {@code meta}. */
@@ -271,7 +320,7 @@ public final class ManagementClient {
     /** One page of a list, with its {@code meta}. */
     public JsonNode list(String collection, String filter) {
         String query = filter.isBlank() ? "" : "?filter=" + URLEncoder.encode(filter, StandardCharsets.UTF_8);
-        return exchange("GET", MANAGEMENT + collection + query, null);
+        return exchange("GET", base + collection + query, null);
     }
 
     /** A text as a value in a filter. */
@@ -293,11 +342,14 @@ public final class ManagementClient {
     public String resolve(String collection, String named) {
         return find(collection, named)
                 .orElseThrow(() -> new ManagementException("none of the " + collection + " has the name or id '" + named
-                        + "': see '" + ProgramName.typed() + " edge list " + collection + "'"));
+                        + "': see '" + ProgramName.typed() + (base.equals(FABRIC) ? " fabric" : " edge") + " list " + collection + "'"));
     }
 
     /** Like {@link #resolve}, for a router with or without an edge. */
     public String resolveRouter(String named) {
+        if (base.equals(FABRIC)) {
+            return resolve("routers", named);
+        }
         return find("edge-routers", named)
                 .or(() -> find("transit-routers", named))
                 .orElseThrow(() -> new ManagementException("no router has the name or id '" + named + "': see '"
@@ -349,6 +401,9 @@ public final class ManagementClient {
             @org.jspecify.annotations.Nullable String body,
             String contentType,
             Set<Integer> tolerated) {
+        if (!method.equals("GET")) {
+            requireWritable();
+        }
         List<Map.Entry<String, String>> headers = new ArrayList<>(credentials);
         headers.add(Map.entry("Accept", "application/json"));
         if (body != null) {
@@ -357,7 +412,9 @@ public final class ManagementClient {
         ManagementException failure = null;
         for (String url : controllers.inTurn()) {
             try {
+                settings.sending(method, url + path, body);
                 HttpAnswer answer = http.sendAndWait(method, URI.create(url + path), headers, body);
+                settings.results().accept(method + " " + url + path + ": " + answer.status());
                 JsonNode json = answer.body().isBlank() ? MissingNode.getInstance() : JSON.readTree(answer.body());
                 boolean done = answer.status() < 300 || tolerated.contains(answer.status());
                 if (done || !ControllerAddresses.mayRepeat(method, answer.status(), answer.body())) {

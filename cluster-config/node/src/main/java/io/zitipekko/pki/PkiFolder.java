@@ -11,6 +11,7 @@ import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.text.SavedText;
+import io.zitipekko.transport.pki.Csr;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -47,6 +48,7 @@ public final class PkiFolder {
     private final Clock clock;
     private final boolean replacing;
     private final OptionalInt rsaBits;
+    private final Optional<String> keyName;
 
     public PkiFolder(Path root) {
         this(root, Clock.systemUTC());
@@ -54,14 +56,15 @@ public final class PkiFolder {
 
     /** @param clock determines the start of validity of new certificates */
     public PkiFolder(Path root, Clock clock) {
-        this(root, clock, false, OptionalInt.empty());
+        this(root, clock, false, OptionalInt.empty(), Optional.empty());
     }
 
-    private PkiFolder(Path root, Clock clock, boolean replacing, OptionalInt rsaBits) {
+    private PkiFolder(Path root, Clock clock, boolean replacing, OptionalInt rsaBits, Optional<String> keyName) {
         this.root = root;
         this.clock = clock;
         this.replacing = replacing;
         this.rsaBits = rsaBits;
+        this.keyName = keyName;
     }
 
     /**
@@ -69,7 +72,7 @@ public final class PkiFolder {
      * keeps the key if the key file exists. So signatures made with that key, such as enrollment tokens, stay valid.
      */
     public PkiFolder replacing() {
-        return new PkiFolder(root, clock, true, rsaBits);
+        return new PkiFolder(root, clock, true, rsaBits, keyName);
     }
 
     /**
@@ -82,7 +85,32 @@ public final class PkiFolder {
         if (bits < MIN_RSA_BITS || bits > MAX_RSA_BITS) {
             throw new PkiException("an RSA key of " + bits + " bits: choose " + MIN_RSA_BITS + " to " + MAX_RSA_BITS);
         }
-        return new PkiFolder(root, clock, replacing, OptionalInt.of(bits));
+        return new PkiFolder(root, clock, replacing, OptionalInt.of(bits), keyName);
+    }
+
+    /** The same folder, but new server, client and node certificates get a copy of this key of their issuer's folder. */
+    public PkiFolder withKey(String name) {
+        return new PkiFolder(root, clock, replacing, rsaBits, Optional.of(name));
+    }
+
+    /** Stores a key for later certificates or requests, and returns its file. Never replaces a key. */
+    public Path addKey(String authority, String name, PrivateKey key) {
+        authority(authority);
+        if (Files.exists(keyFile(authority, name))) {
+            throw new PkiException(keyFile(authority, name) + " already exists: choose another --key-file");
+        }
+        store(authority, name, key);
+        return keyFile(authority, name);
+    }
+
+    /** Writes a certificate request for a stored key, where OpenZiti writes it, and returns its file. */
+    public Path createRequest(String authority, String key, String fileName, X500Principal subject) {
+        Path file = certFile(authority, fileName);
+        if (Files.exists(file)) {
+            throw new PkiException(file + " already exists: choose another --csr-file");
+        }
+        write(file, Csr.create(subject, AlternativeNames.NONE, KeyPairs.of(key(authority, key))).pem(), "rw-r--r--");
+        return file;
     }
 
     /** Creates a self-signed root authority. @throws PkiException when the name exists */
@@ -208,8 +236,9 @@ public final class PkiFolder {
             throw new PkiException(reason);
         });
         Optional<KeyPair> keptKeys = keptKeys(issuer, fileName, old);
-        KeyPair keys =
-                keptKeys.orElseGet(() -> rsaBits.isPresent() ? KeyPairs.rsa(rsaBits.getAsInt()) : KeyPairs.p256());
+        KeyPair keys = keyName.map(name -> KeyPairs.of(key(issuer, name)))
+                .or(() -> keptKeys)
+                .orElseGet(() -> rsaBits.isPresent() ? KeyPairs.rsa(rsaBits.getAsInt()) : KeyPairs.p256());
         AlternativeNames kept = old.map(PkiFolder::names).orElse(AlternativeNames.NONE);
         boolean hosts = !dns.isEmpty() || !ips.isEmpty();
         AlternativeNames names = new AlternativeNames(
@@ -234,8 +263,8 @@ public final class PkiFolder {
     }
 
     private Optional<KeyPair> keptKeys(String issuer, String fileName, Optional<X509Certificate> old) {
-        return rsaBits.isEmpty() && Files.exists(keyFile(issuer, fileName))
-                ? old.map(certificate -> new KeyPair(certificate.getPublicKey(), key(issuer, fileName)))
+        return rsaBits.isEmpty() && keyName.isEmpty() && Files.exists(keyFile(issuer, fileName))
+                ? Optional.of(key(issuer, fileName)).map(key -> old.map(certificate -> new KeyPair(certificate.getPublicKey(), key)).orElseGet(() -> KeyPairs.of(key)))
                 : Optional.empty();
     }
 
@@ -254,9 +283,9 @@ public final class PkiFolder {
     private PrivateKey key(String authority, String name) {
         Path file = keyFile(authority, name);
         try {
-            return Pem.privateKey(Files.readString(file));
+            return Pem.privateKey(SavedText.readAscii(file, MAX_PEM));
         } catch (IOException | InvalidIdentityException e) {
-            throw new PkiException("the key in " + file + " cannot be read: " + e.getMessage());
+            throw new PkiException("the key in " + file + " cannot be read: " + Explanation.of(e));
         }
     }
 

@@ -5,7 +5,7 @@ import io.zitipekko.command.Table;
 import java.io.PrintStream;
 
 /**
- * Prints the controllers of a network, with OpenZiti's columns, the number of the newest change that each one has, the
+ * The controllers of a network, with OpenZiti's columns, the number of the newest change that each one has, the
  * checksum of all changes up to there, and its problem. The API tells neither number nor checksum.
  */
 final class MemberTable {
@@ -13,7 +13,7 @@ final class MemberTable {
     private MemberTable() {}
 
     /** @param members a list with the fields of OpenZiti's {@code list-members} */
-    static void print(JsonNode members, PrintStream out) {
+    static Table of(JsonNode members) {
         Table table = new Table(
                 "ID",
                 "ADDRESS",
@@ -38,6 +38,6 @@ final class MemberTable {
                 member.path("index").asText("-"),
                 member.path("checksum").asText("-"),
                 member.path("note").asText("")));
-        table.print(out);
+        return table;
     }
 }

@@ -1,11 +1,18 @@
 package io.zitipekko.command.cluster;
 
+import io.zitipekko.command.ops.ConfigureConsole;
+import io.zitipekko.command.ops.UnwrapCommand;
+
+import io.zitipekko.command.TableOutput;
+import io.zitipekko.command.WithoutLogin;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.ops.VerifyCommand;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.config.ControllerConfig;
@@ -21,8 +28,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ops cluster …}: the controllers of a network, over the API with the saved log-in. */
-@Command(name = "ops", description = "Operate the controller cluster.")
-@Subcommands(OpsCommand.Cluster.class)
+@Command(name = "ops", description = "Operate the controller cluster, and verify a network.")
+@Subcommands({OpsCommand.Cluster.class, VerifyCommand.class, ConfigureConsole.Group.class, UnwrapCommand.class})
 public final class OpsCommand {
     private OpsCommand() {}
 
@@ -85,13 +92,16 @@ public final class OpsCommand {
         @Mixin
         JsonOutput json = new JsonOutput();
 
+        @Mixin
+        TableOutput output = new TableOutput();
+
         @Override
         public void run() {
             JsonNode members = send("GET", "list-members", null);
             if (json.isRequested()) {
                 json.printData(members);
             } else {
-                MemberTable.print(members, System.out);
+                output.print(MemberTable.of(members));
             }
         }
     }
@@ -115,6 +125,7 @@ public final class OpsCommand {
             name = "recover",
             description = "Recover from permanent loss of quorum: make this stopped controller the only cluster"
                     + " member. Changes that it has not received are lost.")
+    @WithoutLogin
     static final class Recover implements Runnable {
         @Parameters(paramLabel = "CONFIG.yml", description = "Controller config file.")
         Path file = Path.of("");

@@ -1,5 +1,10 @@
 package io.zitipekko.command.create;
 
+import io.zitipekko.command.edge.CreateCommand;
+import io.zitipekko.command.fabric.FabricCreation;
+import io.zitipekko.command.Subcommands;
+import io.zitipekko.command.WithoutLogin;
+
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.config.MinimalConfigs;
@@ -14,19 +19,26 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code create config controller|router}: writes the smallest working node file. Users run it as it is or extend it. */
-@Command(
-        name = "create",
-        description = "Generate files for a new controller or router.",
-        subcommands = {CreateFileCommand.Config.class})
+/**
+ * {@code create}: the entities of {@code edge create} and {@code fabric create}, and config files of nodes. Such a file is the smallest that works;
+ * users run it as it is or extend it.
+ */
+@Command(name = "create", description = "Create an entity, or the config file of a controller or router.")
+@Subcommands(
+        value = {CreateFileCommand.Config.class, FabricCreation.Terminator.class},
+        renamed = {
+            @Subcommands.Renamed(name = "fabric-router", command = FabricCreation.Router.class),
+            @Subcommands.Renamed(name = "fabric-service", command = FabricCreation.Service.class)
+        },
+        alsoOf = CreateCommand.class)
 public final class CreateFileCommand {
     private CreateFileCommand() {}
 
     @Command(
             name = "config",
-            description = "Generate a minimal config file.",
-            subcommands = {Controller.class, Router.class})
-    static final class Config {}
+            description = "Create a config of a service, or generate the config file of a controller or router.")
+    @Subcommands({Controller.class, Router.class})
+    static final class Config extends CreateCommand.Config {}
 
     static final class Output {
         @Option(
@@ -59,6 +71,7 @@ public final class CreateFileCommand {
     @Command(
             name = "controller",
             description = "Generate a controller config file that uses the certificates from 'pki create'.")
+    @WithoutLogin
     static final class Controller implements Runnable {
         @Option(
                 names = "--address",
@@ -100,6 +113,7 @@ public final class CreateFileCommand {
     }
 
     @Command(name = "router", description = "Generate a router config file. Next, run 'router enroll'.")
+    @WithoutLogin
     static final class Router implements Runnable {
         @Parameters(paramLabel = "NAME", description = "Folder for the router's certificates, usually its name.")
         String name = "";

@@ -34,10 +34,10 @@ import java.util.stream.Stream;
  * Gets a token of an identity provider by the user's browser. After the log-in the browser brings a code to a port of this machine, and the
  * provider exchanges the code for the token (RFC 8252).
  *
- * @param port free port of this machine. The provider must allow redirects to it
+ * @param redirect has a free port of this machine. The provider must allow redirects to it
  * @param browser opens a page for the user
  */
-record BrowserLogin(int port, Consumer<URI> browser) {
+record BrowserLogin(URI redirect, Consumer<URI> browser) {
     /** The port of OpenZiti's C SDK. Providers that are set up for OpenZiti already allow it. */
     private static final int USUAL_PORT = 20314;
 
@@ -49,11 +49,23 @@ record BrowserLogin(int port, Consumer<URI> browser) {
         this(USUAL_PORT, BrowserLogin::open);
     }
 
+    BrowserLogin(int port, Consumer<URI> browser) {
+        this(URI.create("http://localhost:" + port + PATH), browser);
+    }
+
+    BrowserLogin(URI redirect) {
+        this(redirect, BrowserLogin::open);
+    }
+
     String token(ExternalProvider provider) {
+        return provider.token(tokens(provider));
+    }
+
+    /** The provider's answer with all its tokens, or with a refusal. */
+    ProviderAnswer tokens(ExternalProvider provider) {
         CompletableFuture<URI> back = new CompletableFuture<>();
         HttpServer server = listen(back);
         try {
-            URI redirect = URI.create("http://localhost:" + port + PATH);
             State state = new State();
             CodeVerifier verifier = new CodeVerifier();
             AuthenticationRequest.Builder request = new AuthenticationRequest.Builder(
@@ -68,7 +80,7 @@ record BrowserLogin(int port, Consumer<URI> browser) {
             provider.requestedAudience().ifPresent(audience -> request.customParameter("audience", audience));
             browser.accept(request.build().toURI());
             AuthorizationCode code = code(back.get(PATIENCE.toSeconds(), TimeUnit.SECONDS), state);
-            return provider.token(provider.ask(new AuthorizationCodeGrant(code, redirect), verifier));
+            return provider.ask(new AuthorizationCodeGrant(code, redirect), verifier);
         } catch (IOException e) {
             throw provider.noToken(Explanation.of(e));
         } catch (TimeoutException e) {
@@ -84,6 +96,7 @@ record BrowserLogin(int port, Consumer<URI> browser) {
     }
 
     private HttpServer listen(CompletableFuture<URI> back) {
+        int port = redirect.getPort();
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
             server.createContext("/", exchange -> answer(exchange, back));
@@ -97,8 +110,8 @@ record BrowserLogin(int port, Consumer<URI> browser) {
         }
     }
 
-    private static void answer(HttpExchange exchange, CompletableFuture<URI> back) throws IOException {
-        boolean expected = exchange.getRequestURI().getPath().equals(PATH);
+    private void answer(HttpExchange exchange, CompletableFuture<URI> back) throws IOException {
+        boolean expected = exchange.getRequestURI().getPath().equals(redirect.getPath());
         URI answer = URI.create("http://localhost").resolve(exchange.getRequestURI());
         byte[] page = (expected ? ReturnPage.after(answer) : ReturnPage.NOTHING).getBytes(StandardCharsets.UTF_8);
         ReturnPage.HEADERS.forEach(exchange.getResponseHeaders()::set);

@@ -113,11 +113,14 @@ public final class CredentialOptions {
             throw new CommandFailure("the controller also requires a JWT from the external signer '"
                     + chosen(signers, wanted).path("name").asText() + "': add -e FILE, --browser or --device");
         }
-        // The network's authorities do not sign the provider's certificate. The controller verifies it in the same way.
-        ProviderCalls calls =
-                new ProviderCalls(new HttpsCalls(SystemRoots.tls(SystemRoots.trust()), TIMEOUT, LARGEST_ANSWER));
-        ExternalProvider provider = ExternalProvider.of(chosen(signers, wanted), calls);
+        ExternalProvider provider = provider(chosen(signers, wanted));
         return device ? DeviceLogin.token(provider) : new BrowserLogin().token(provider);
+    }
+
+    /** The network's CAs do not sign the provider's certificate. The controller verifies it in the same way. */
+    static ExternalProvider provider(JsonNode signer) {
+        return ExternalProvider.of(
+                signer, new ProviderCalls(new HttpsCalls(SystemRoots.tls(SystemRoots.trust()), TIMEOUT, LARGEST_ANSWER)));
     }
 
     static JsonNode chosen(JsonNode signers, String wanted) {

@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge;
 
+import io.zitipekko.command.TerminalText;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -38,7 +40,7 @@ public abstract class Change implements Runnable {
         }
     }
 
-    protected static ManagementClient client() {
+    protected ManagementClient client() {
         return SavedLogin.load().client();
     }
 
@@ -70,6 +72,6 @@ public abstract class Change implements Runnable {
     /** Tells the user about the change. */
     protected void report(JsonNode answer, String collection) {
         System.out.println(
-                json.isRequested() ? answer.toPrettyString() : "changed " + Creation.one(collection) + " " + entity);
+                json.isRequested() ? answer.toPrettyString() : "changed " + Creation.one(collection) + " " + TerminalText.line(entity));
     }
 }

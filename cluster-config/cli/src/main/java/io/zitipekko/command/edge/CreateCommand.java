@@ -1,5 +1,9 @@
 package io.zitipekko.command.edge;
 
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JwtOutput;
@@ -40,7 +44,7 @@ import picocli.CommandLine.Parameters;
     EnrollmentCommands.Create.class,
     RevocationCommands.Create.class
 })
-final class CreateCommand {
+public final class CreateCommand {
     private CreateCommand() {}
 
     @Command(
@@ -123,11 +127,15 @@ final class CreateCommand {
     }
 
     @Command(name = "config", description = "Create a config: JSON settings for the applications that use a service.")
-    static final class Config extends Creation.Tagged {
-        @Mixin
-        Named named = new Named();
+    public static class Config extends Creation.Tagged {
+        @Spec
+        CommandSpec spec = CommandSpec.create();
 
-        @Parameters(index = "1", paramLabel = "TYPE", description = "Config type, e.g. intercept.v1.")
+        // Optional for picocli, because 'create config router' has neither.
+        @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Name of the new config. Required.")
+        String name = "";
+
+        @Parameters(index = "1", arity = "0..1", paramLabel = "TYPE", description = "Config type, e.g. intercept.v1. Required.")
         String type = "";
 
         @Parameters(index = "2", arity = "0..1", paramLabel = "JSON", description = "Config data.")
@@ -141,10 +149,13 @@ final class CreateCommand {
 
         @Override
         public void run() {
+            if (type.isEmpty()) {
+                throw new CommandLine.ParameterException(spec.commandLine(), "a config needs a NAME and a TYPE");
+            }
             if (data.isEmpty() == file.toString().isEmpty()) {
                 throw new CommandFailure("pass the config data either as JSON after the type, or with -f FILE");
             }
-            ObjectNode body = JSON.createObjectNode().put("name", named.name);
+            ObjectNode body = JSON.createObjectNode().put("name", name);
             body.set("data", data.isEmpty() ? objectIn(file) : object("the config data", data));
             body.put("configTypeId", client().resolve("config-types", type));
             create("configs", body);
@@ -184,7 +195,7 @@ final class CreateCommand {
     @Command(
             name = "terminator",
             description = "Create a terminator, which connects a service to a server through a router.")
-    static final class Terminator extends Creation.Tagged {
+    public static class Terminator extends Creation.Tagged {
         @Parameters(index = "0", paramLabel = "SERVICE", description = "Name or id of the service.")
         String service = "";
 
@@ -198,7 +209,7 @@ final class CreateCommand {
         TerminatorFields fields = new TerminatorFields();
 
         @Option(
-                names = "--identity",
+                names = {"--identity", "--instance-id"},
                 description = "Instance id of the terminator, so that clients can dial it by name.")
         String identity = "";
 
@@ -208,13 +219,21 @@ final class CreateCommand {
             ObjectNode body = JSON.createObjectNode()
                     .put("service", client.resolve("services", service))
                     .put("router", client.resolveRouter(router))
-                    .put("binding", "transport")
+                    .put("binding", defaultBinding())
                     .put("address", address);
             fields.addTo(body);
             if (!identity.isEmpty()) {
-                body.put("identity", identity);
+                body.put(instanceField(), identity);
             }
             create("terminators", body);
+        }
+
+        protected String defaultBinding() {
+            return "transport";
+        }
+
+        protected String instanceField() {
+            return "identity";
         }
     }
 }

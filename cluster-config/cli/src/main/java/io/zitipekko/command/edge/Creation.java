@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge;
 
+import io.zitipekko.command.TerminalText;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -111,10 +113,10 @@ public abstract class Creation implements Runnable {
 
     /** Prints a line for people. Programs that asked for JSON get only JSON on standard output. */
     protected void say(String line) {
-        (json.isRequested() ? System.err : lines).println(line);
+        (json.isRequested() ? System.err : lines).println(TerminalText.line(line));
     }
 
-    protected static ManagementClient client() {
+    protected ManagementClient client() {
         return SavedLogin.load().client();
     }
 

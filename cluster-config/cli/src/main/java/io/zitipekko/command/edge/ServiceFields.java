@@ -30,29 +30,13 @@ public final class ServiceFields {
     @Nullable
     String encryption;
 
-    @Option(
-            names = "--terminator-strategy",
-            description =
-                    "How to choose among terminators: smartrouting, weighted, random or sticky (default: smartrouting).")
-    @Nullable
-    String strategy;
-
-    @Option(
-            names = "--max-idle-time",
-            paramLabel = "DURATION",
-            description = "Close circuits that are idle for this long, e.g. 30m (default: 0, never).")
-    @Nullable
-    String maxIdleTime;
+    @Mixin
+    RoutingFields routing = new RoutingFields();
 
     /** Adds the options that the user gave. */
     public ObjectNode addTo(ObjectNode body, ManagementClient client) {
         if (encryption != null) {
             body.put("encryptionRequired", SwitchOption.read("--encryption", encryption));
-        }
-        if (maxIdleTime != null) {
-            body.put(
-                    "maxIdleTimeMillis",
-                    DurationOption.read("--max-idle-time", maxIdleTime).toMillis());
         }
         if (configs != null) {
             new Given(body)
@@ -63,8 +47,7 @@ public final class ServiceFields {
                                     .map(name -> client.resolve("configs", name.strip()))
                                     .toList());
         }
-        return new Given(body)
-                .put("terminatorStrategy", strategy)
+        return routing.addTo(body)
                 .put("roleAttributes", attributes.given())
                 .body();
     }

@@ -1,5 +1,7 @@
 package io.zitipekko.command.fabric;
 
+import java.util.function.Consumer;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,11 +19,27 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code fabric stream events}. */
-@Command(name = "stream", description = "Stream events from the controller.")
-@Subcommands(StreamCommand.Events.class)
+/** {@code fabric stream …}. */
+@Command(name = "stream", description = "Stream events or traces from the controller.")
+@Subcommands({StreamCommand.Events.class, StreamTraces.class})
 public final class StreamCommand {
     private StreamCommand() {}
+
+    /** Lets {@code printer} read a channel, and a new one whenever the access token expires. */
+    static void follow(Consumer<ManagementChannel> printer) {
+        RefreshingLogin login = new RefreshingLogin(SavedLogin.load());
+        while (!System.out.checkError()) {
+            // If no channel can be opened, another attempt would fail, too.
+            ManagementChannel channel = login.get().channel();
+            try (channel) {
+                printer.accept(channel);
+            } catch (ManagementException e) {
+                if (!login.needsRenewal()) {
+                    throw e;
+                }
+            }
+        }
+    }
 
     @Command(
             name = "events",
@@ -107,24 +125,7 @@ public final class StreamCommand {
 
         @Override
         public void run() {
-            RefreshingLogin login = new RefreshingLogin(SavedLogin.load());
-            while (!System.out.checkError()) {
-                // If no channel can be opened, another attempt would fail, too.
-                try (ManagementChannel channel = login.get().channel()) {
-                    printUntilExpiry(channel, login);
-                }
-            }
-        }
-
-        private void printUntilExpiry(ManagementChannel channel, RefreshingLogin login) {
-            try {
-                print(channel);
-            } catch (ManagementException e) {
-                // The controller closes the channel when the access token expires.
-                if (!login.needsRenewal()) {
-                    throw e;
-                }
-            }
+            follow(this::print);
         }
 
         private void print(ManagementChannel channel) {

@@ -1,5 +1,9 @@
 package io.zitipekko.command.fabric;
 
+import io.zitipekko.command.Progress;
+
+import io.zitipekko.management.ManagementClient;
+
 import com.google.protobuf.MessageLite;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -40,7 +44,7 @@ public final class ValidateCommand {
     /** One line about one thing that was compared. */
     record Finding(String text, boolean valid) {}
 
-    /** The result for one router. @param error the reason if it could not be asked; otherwise empty */
+    /** The result for one router. {@code error} is empty unless it could not be asked. */
     record OfRouter(String name, String error, List<Finding> findings) {}
 
     /** A comparison with each selected router. */
@@ -74,35 +78,45 @@ public final class ValidateCommand {
 
         abstract OfRouter read(Message result);
 
+        boolean fixes() {
+            return false;
+        }
+
         @Override
         public Integer call() {
             int errors = 0;
-            try (ManagementChannel channel = SavedLogin.load().client().channel()) {
+            try (ManagementChannel channel = channel(fixes());
+ Progress progress = Progress.of("validating")) {
                 long count = channel.validate(contentType, request());
                 for (long i = 0; i < count; i++) {
-                    OfRouter result = read(channel.next());
-                    errors += print(result);
+                    progress.count(i, count);
+                    errors += print(read(channel.next()), progress);
                 }
-                System.out.println(count + " compared, " + errors + (errors == 1 ? " error" : " errors"));
+                progress.println(count + " compared, " + errors + (errors == 1 ? " error" : " errors"));
             }
             return errors == 0 ? 0 : 1;
         }
 
-        private int print(OfRouter result) {
+        private int print(OfRouter result, Progress progress) {
             List<Finding> shown = result.findings().stream()
                     .filter(finding -> includeValid || !finding.valid())
                     .toList();
             if (!result.error().isEmpty()) {
-                System.out.println(result.name() + ": validation failed: " + result.error());
+                progress.println(result.name() + ": validation failed: " + result.error());
             } else if (includeValid || !shown.isEmpty()) {
-                System.out.println(result.name() + ":" + (shown.isEmpty() ? " valid" : ""));
+                progress.println(result.name() + ":" + (shown.isEmpty() ? " valid" : ""));
             }
-            shown.forEach(finding -> System.out.println("  " + (finding.valid() ? "" : "ERROR ") + finding.text()));
+            shown.forEach(finding -> progress.println("  " + (finding.valid() ? "" : "ERROR ") + finding.text()));
             return (result.error().isEmpty() ? 0 : 1)
                     + (int) result.findings().stream()
                             .filter(finding -> !finding.valid())
                             .count();
         }
+    }
+
+    static ManagementChannel channel(boolean fixes) {
+        ManagementClient client = SavedLogin.load().client();
+        return (fixes ? client.requireWritable() : client).channel();
     }
 
     private static String error(boolean success, String message) {
@@ -226,6 +240,11 @@ public final class ValidateCommand {
 
         DataModel() {
             super(ManagementContentType.VALIDATE_DATA_MODEL_REQUEST);
+        }
+
+        @Override
+        boolean fixes() {
+            return fix;
         }
 
         @Override

@@ -1,5 +1,8 @@
 package io.zitipekko.command.fabric;
 
+import io.zitipekko.command.Progress;
+
+
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementChannel;
 import io.zitipekko.transport.channel.Message;
@@ -50,7 +53,8 @@ final class ValidateTerminators implements Callable<Integer> {
     @Override
     public Integer call() {
         int errors = 0;
-        try (ManagementChannel channel = SavedLogin.load().client().channel()) {
+        try (ManagementChannel channel = ValidateCommand.channel(fixInvalid);
+ Progress progress = Progress.of("validating terminators")) {
             long count = channel.validate(
                     ManagementContentType.VALIDATE_TERMINATORS_REQUEST,
                     ValidateTerminatorsRequest.newBuilder()
@@ -61,11 +65,12 @@ final class ValidateTerminators implements Callable<Integer> {
                             .setExpectedPerHost(perHost)
                             .build());
             for (long left = count; left > 0; ) {
+                progress.count(count - left, count);
                 Message message = channel.next();
                 if (message.contentType() == ManagementContentType.VALIDATE_HOSTS_RESULT) {
-                    errors += printHost(message);
+                    errors += printHost(message, progress);
                 } else {
-                    errors += print(ManagementChannel.read(TerminatorDetail.parser(), message));
+                    errors += print(ManagementChannel.read(TerminatorDetail.parser(), message), progress);
                     left--;
                 }
             }
@@ -73,26 +78,26 @@ final class ValidateTerminators implements Callable<Integer> {
             if (perHost != 0 || perServiceAndHost != 0) {
                 Optional<Message> host;
                 while ((host = channel.next(HOSTS_WITHIN)).isPresent()) {
-                    errors += printHost(host.get());
+                    errors += printHost(host.get(), progress);
                 }
             }
-            System.out.println(count + " terminators, " + errors + (errors == 1 ? " error" : " errors"));
+            progress.println(count + " terminators, " + errors + (errors == 1 ? " error" : " errors"));
         }
         return errors == 0 ? 0 : 1;
     }
 
-    private static int printHost(Message message) {
+    private static int printHost(Message message, Progress progress) {
         InvalidTerminatorHostState host = ManagementChannel.read(InvalidTerminatorHostState.parser(), message);
-        System.out.println("ERROR identity " + host.getIdentityId()
+        progress.println("ERROR identity " + host.getIdentityId()
                 + (host.getServiceId().isEmpty() ? "" : ", service " + host.getServiceId()) + ": "
                 + host.getMessage());
         return 1;
     }
 
-    private int print(TerminatorDetail terminator) {
+    private int print(TerminatorDetail terminator, Progress progress) {
         boolean valid = terminator.getState() == TerminatorState.VALID;
         if (!valid || includeValid) {
-            System.out.println((valid ? "" : "ERROR ") + "terminator " + terminator.getTerminatorId() + " of "
+            progress.println((valid ? "" : "ERROR ") + "terminator " + terminator.getTerminatorId() + " of "
                     + terminator.getServiceName() + " at " + terminator.getRouterName() + " (" + terminator.getBinding()
                     + "): " + terminator.getState() + (terminator.getFixed() ? ", removed" : "")
                     + (terminator.getDetail().isEmpty() ? "" : ": " + terminator.getDetail()));

@@ -1,5 +1,7 @@
 package io.zitipekko.command.fleet;
 
+import io.zitipekko.command.TableOutput;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
@@ -20,6 +22,9 @@ final class ListFleet implements Runnable {
     @Mixin
     JsonOutput json = new JsonOutput();
 
+    @Mixin
+    TableOutput output = new TableOutput();
+
     @Override
     public void run() {
         ManagementClient client = SavedLogin.load().client();
@@ -34,7 +39,7 @@ final class ListFleet implements Runnable {
         }
     }
 
-    private static void printFleets(JsonNode fleets) {
+    private void printFleets(JsonNode fleets) {
         Table table = new Table("NAME", "ROUTERS", "ONLINE", "LIMIT", "TOKEN UNTIL", "ROLE ATTRIBUTES");
         for (JsonNode fleet : fleets) {
             List<String> roles = new ArrayList<>();
@@ -50,10 +55,10 @@ final class ListFleet implements Runnable {
                             : fleet.path("enrollmentJwt").isTextual() ? until : "expired",
                     String.join(",", roles));
         }
-        table.print(System.out);
+        output.print(table);
     }
 
-    private static void printMembers(JsonNode members) {
+    private void printMembers(JsonNode members) {
         Table table = new Table("NAME", "ID", "STATE", "VERSION", "CONTROLLERS", "LINKS", "TERMINATORS");
         for (JsonNode member : members) {
             String version = member.path("version").asText();
@@ -67,6 +72,6 @@ final class ListFleet implements Runnable {
                     member.path("links").asText(),
                     member.path("terminators").asText());
         }
-        table.print(System.out);
+        output.print(table);
     }
 }

@@ -1,5 +1,8 @@
 package io.zitipekko.command.fleet;
 
+import io.zitipekko.command.Progress;
+
+
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
 import io.zitipekko.command.Formerly;
@@ -53,16 +56,18 @@ abstract class RollingCommand implements Runnable {
             throw new CommandFailure("--batch-size " + batchSize + " (expected: 1 or more)");
         }
         Pace pace = new Pace(batchSize, drain(), DurationOption.read("--timeout", timeout));
-        RollingOperation operation = new RollingOperation(
-                new ControllerSite(new RefreshingLogin(SavedLogin.load()), fleet),
-                kind(),
-                pace,
-                RollingCommand::sleep,
-                System.out::println);
-        if (skipFailed) {
-            operation.skipUnderWay();
+        try (Progress progress = Progress.of(kind().text + " of fleet " + fleet)) {
+            RollingOperation operation = new RollingOperation(
+                    new ControllerSite(new RefreshingLogin(SavedLogin.load()), fleet),
+                    kind(),
+                    pace,
+                    RollingCommand::sleep,
+                    progress::println);
+            if (skipFailed) {
+                operation.skipUnderWay();
+            }
+            operation.run(startOver);
         }
-        operation.run(startOver);
         System.out.println(kind().text + " of fleet " + fleet + " is complete");
     }
 

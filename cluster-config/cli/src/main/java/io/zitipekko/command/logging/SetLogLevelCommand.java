@@ -1,5 +1,8 @@
 package io.zitipekko.command.logging;
 
+import io.zitipekko.command.AgentTarget;
+import picocli.CommandLine.Mixin;
+
 import io.zitipekko.command.DurationOption;
 import io.zitipekko.node.agent.AgentProcess;
 import io.zitipekko.node.logging.LogLevel;
@@ -19,36 +22,13 @@ public final class SetLogLevelCommand implements Runnable {
             description = "error, warn, info, debug or trace. OpenZiti's panic and fatal mean error.")
     String level = "";
 
-    @Option(
-            names = {"-p", "--pid"},
-            description = "Process id of the node, if several run on this machine.")
-    @Nullable
-    Long pid;
-
-    @Option(
-            names = {"-i", "--app-id"},
-            description = "Node id, if several nodes run on this machine.")
-    @Nullable
-    String id;
-
-    @Option(
-            names = {"-t", "--app-type"},
-            description = "controller or router, if both run on this machine.")
-    @Nullable
-    String type;
-
-    @Option(
-            names = "--timeout",
-            paramLabel = "DURATION",
-            description = "How long to wait for the response (default: ${DEFAULT-VALUE}).")
-    String timeout = "5s";
+    @Mixin
+    AgentTarget target = new AgentTarget();
 
     @Override
     public void run() {
         LogLevel wanted = LogLevel.named(level);
-        AgentProcess node = AgentProcess.find(
-                new AgentProcess.Filter(Optional.ofNullable(pid), Optional.ofNullable(id), Optional.ofNullable(type)),
-                DurationOption.read("--timeout", timeout));
+        AgentProcess node = target.node();
         System.out.println(node + ": " + node.setLogLevel(wanted));
     }
 }

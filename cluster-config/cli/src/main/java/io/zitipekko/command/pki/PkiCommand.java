@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 @Command(name = "pki", description = "Create and renew CAs and certificates.")
 @Subcommands({PkiCommand.Create.class, RenewCommand.class})
 public final class PkiCommand {
-    @Command(name = "create", description = "Create a CA or a certificate.")
-    @Subcommands({Root.class, Intermediate.class, Server.class, Client.class, Node.class})
+    @Command(name = "create", description = "Create a CA, a certificate, a key or a CSR.")
+    @Subcommands({Root.class, Intermediate.class, Server.class, Client.class, Node.class, CreateKey.class, CreateRequest.class})
     static final class Create {}
 
     static final class Where {
@@ -157,8 +157,14 @@ public final class PkiCommand {
                         + " controllers with RSA keys.")
         int rsaBits;
 
+        @Option(names = "--key-file", paramLabel = "NAME", description = "Use this key from 'pki create key' instead of a new one.")
+        String key = "";
+
         PkiFolder folder() {
             PkiFolder folder = force ? where.open().replacing() : where.open();
+            if (!key.isEmpty()) {
+                return folder.withKey(key);
+            }
             return rsaBits == 0 ? folder : folder.withRsaKeys(rsaBits);
         }
 

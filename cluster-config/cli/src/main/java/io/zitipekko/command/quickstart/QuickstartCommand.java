@@ -1,5 +1,7 @@
 package io.zitipekko.command.quickstart;
 
+import io.zitipekko.command.WithoutLogin;
+
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Launcher;
@@ -47,6 +49,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "quickstart",
         description = "Start a complete network on this machine and verify an encrypted round trip through it.")
+@WithoutLogin
 public final class QuickstartCommand implements Callable<Integer> {
     /** Environment variable, and system property that precedes it, with the level of our log lines. */
     public static final String LOG_LEVEL = "ZITI_PEKKO_LOG";

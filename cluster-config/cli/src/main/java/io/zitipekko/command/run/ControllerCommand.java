@@ -1,5 +1,8 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.command.Progress;
+
+
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Passwords;
@@ -49,7 +52,7 @@ public final class ControllerCommand {
     private ControllerCommand() {}
 
     @Command(name = "run", description = "Run a controller in the foreground.")
-    static final class Run implements Callable<Integer> {
+    public static final class Run implements Callable<Integer> {
         private static final Logger LOG = LoggerFactory.getLogger(Run.class);
 
         @Parameters(paramLabel = "CONFIG.yml", description = "Controller config file.")
@@ -166,7 +169,7 @@ public final class ControllerCommand {
 
         @Override
         public void run() {
-            List<StoreComparison.Difference> differences = StoreComparison.between(backup, folder);
+            List<StoreComparison.Difference> differences = Progress.during("comparing", () -> StoreComparison.between(backup, folder));
             Table table = new Table("SINCE THEN", "KIND", "ID", "NAME", "FIELDS");
             differences.forEach(
                     one -> table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));
@@ -203,7 +206,7 @@ public final class ControllerCommand {
                             .orElseThrow(() -> new CommandFailure("no OpenZiti database found at the path in " + file
                                     + ": pass its path as the second argument"))
                     : store;
-            ModelImport.Result result = Foreground.await(ControllerImport.run(config, from, Clock.systemUTC()));
+            ModelImport.Result result = Progress.during("importing " + from, () -> Foreground.await(ControllerImport.run(config, from, Clock.systemUTC())));
             result.counts().forEach((kind, count) -> System.out.printf(Locale.ROOT, "%7d  %s%n", count, kind));
             result.notes().forEach(note -> System.out.println("note: " + note));
             System.out.println(

@@ -38,7 +38,7 @@ public final class RouterCommand {
     @Command(
             name = "enroll",
             description = "Enroll a router: exchange its enrollment token, or its fleet's, for certificates.")
-    static final class Enroll implements Callable<Integer> {
+    public static final class Enroll implements Callable<Integer> {
         @Parameters(paramLabel = "CONFIG.yml", description = "Router config file.")
         Path file = Path.of("");
 
@@ -60,7 +60,7 @@ public final class RouterCommand {
     }
 
     @Command(name = "run", description = "Run a router in the foreground.")
-    static final class Run implements Callable<Integer> {
+    public static final class Run implements Callable<Integer> {
         private static final Logger LOG = LoggerFactory.getLogger(Run.class);
 
         @Parameters(paramLabel = "CONFIG.yml", description = "Router config file.")
@@ -116,6 +116,9 @@ public final class RouterCommand {
                 int code = Foreground.untilStopped(
                         () -> Objects.requireNonNull(stop.get()).get(),
                         CompletableFuture.anyOf(restart, node.ended().toCompletableFuture()));
+                if (node.isDecommissioned()) {
+                    return ServiceManager.startsAgain() ? ServiceManager.STAY_STOPPED : 0;
+                }
                 if (!restart.isDone()) {
                     return code;
                 }

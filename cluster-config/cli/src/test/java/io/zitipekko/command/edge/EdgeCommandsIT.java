@@ -140,7 +140,7 @@ class EdgeCommandsIT {
         run("edge", "update", "identity-configs", "carol", "hosted", "own-host");
         assertThat(network.management().get(configs)).hasSize(1);
         assertThat(printed("edge", "list", "identity", "service-configs", "carol"))
-                .contains("service=hosted config=own-host");
+                .containsPattern("hosted +own-host");
 
         run("edge", "update", "identity-configs", "carol", "hosted", "own-host", "--remove");
         assertThat(network.management().get(configs)).isEmpty();
@@ -463,7 +463,7 @@ class EdgeCommandsIT {
                 .as("its id, the identity, its services, advice for each")
                 .isEqualTo(5);
 
-        EdgeCommand.Delete deletion = new EdgeCommand.Delete();
+        DeleteEntities.OfEdge deletion = new DeleteEntities.OfEdge();
         deletion.type = "service";
         deletion.names = List.of("where", "name contains \"fax\"");
         assertThat(CommandLines.printed(() -> deletion.delete(login))).contains("deleted fax1", "deleted fax2");

@@ -65,13 +65,13 @@ class OpenZitiScriptsIT {
         run("edge", "create", "terminator", "listed", "lister", "tcp:localhost:80", "-p", "REQUIRED");
 
         assertThat(printed("fabric", "list", "terminators"))
-                .containsPattern("listed +lister +\\S+ +tcp:localhost:80 .*required");
+                .containsPattern("listed +lister \\(offline\\) +\\S+ +tcp:localhost:80 .*required");
         assertThat(printed("fabric", "list", "services")).containsPattern("listed +smartrouting");
     }
 
     @Test
     void eachKindInTheHelpOfListCanBeListed() {
-        for (String kind : Collections.LISTED.split(", ")) {
+        for (String kind : EntityKind.LISTED.split(", ")) {
             run("edge", "list", kind);
         }
     }

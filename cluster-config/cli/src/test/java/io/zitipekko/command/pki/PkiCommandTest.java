@@ -1,10 +1,15 @@
 package io.zitipekko.command.pki;
 
+import io.zitipekko.command.CommandLines;
+import java.io.IOException;
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pki.Csr;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -60,5 +65,23 @@ final class PkiCommandTest {
         all[words.length] = "--pki-root";
         all[words.length + 1] = folder.toString();
         assertThat(command.execute(all)).isZero();
+    }
+
+    @Test
+    void aKeyServesACertificateAndARequest(@TempDir Path pki) throws IOException {
+        for (String line : List.of(
+                "root --trust-domain test",
+                "key --ca-name root-ca --key-file shared --curve P384",
+                "server --ca-name root-ca --name web --key-file shared",
+                "csr --ca-name root-ca --key-name shared --csr-name web,1 --pki-country DE")) {
+            assertThat(CommandLines.run(("pki create " + line + " --pki-root " + pki).split(" "))).as(line).isZero();
+        }
+
+        Csr request = Csr.parse(Files.readString(pki.resolve("root-ca/certs/csr.cert")));
+        assertThat(request.subject()).hasToString("CN=\"web,1\", C=DE");
+        assertThat(new PkiFolder(pki).certificate("root-ca", "web").orElseThrow().getPublicKey().getEncoded())
+                .isEqualTo(request.publicKey().getEncoded());
+        assertThat(CommandLines.refusal("pki", "create", "key", "--pki-root", pki.toString(), "--ca-name", "root-ca", "--key-file", "root-ca"))
+                .contains("already exists");
     }
 }

@@ -1,5 +1,7 @@
 package io.zitipekko.node.agent;
 
+import java.util.Optional;
+
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.frame.FrameDecoder;
 import io.zitipekko.transport.channel.frame.FrameLimits;
@@ -47,7 +49,8 @@ final class AgentChannel {
                         .build()),
                 HELLO_SEQUENCE);
         for (Message request = next(); request != null; request = next()) {
-            reply(request, requests.answer(request), ++sequence);
+            Optional<RouterRequest> forRouter = RouterRequest.of(request.contentType());
+            reply(request, forRouter.isPresent() ? RouterAgent.answerInProcess(forRouter.get()) : requests.answer(request), ++sequence);
         }
     }
 

@@ -1,5 +1,8 @@
 package io.zitipekko.node.agent;
 
+import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Results;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.node.NodeException;
@@ -28,17 +31,34 @@ import java.util.stream.Stream;
 
 /** A controller or router on this machine, reached through its {@link ProcessSocket}. Each call blocks. */
 public final class AgentProcess {
-    private static final int MAX_ANSWER = 4096;
+    /**
+     * Which process a command means. An empty part matches all.
+     *
+     * @param program file name of the executable, such as {@code java}
+     * @param alias only OpenZiti's nodes have one
+     */
+    public record Filter(
+            Optional<Long> pid, Optional<String> id, Optional<String> type, Optional<String> program, Optional<String> alias) {
+        public Filter(Optional<Long> pid, Optional<String> id, Optional<String> type) {
+            this(pid, id, type, Optional.empty(), Optional.empty());
+        }
 
-    /** Which process a command means. An empty part matches all. */
-    public record Filter(Optional<Long> pid, Optional<String> id, Optional<String> type) {}
+        boolean matches(AgentProcess process) {
+            return id.map(process.info.id()::equals).orElse(true)
+                    && type.map(process.info.type()::equals).orElse(true)
+                    && program.map(process.program()::equals).orElse(true)
+                    && alias.map(process.alias::equals).orElse(true);
+        }
+    }
 
     private final long pid;
     private final Path socket;
     private final ProcessInfo info;
+    private final String alias;
     private final Duration timeout;
 
-    private AgentProcess(long pid, Path socket, ProcessInfo info, Duration timeout) {
+    private AgentProcess(long pid, Path socket, ProcessInfo info, String alias, Duration timeout) {
+        this.alias = alias;
         this.pid = pid;
         this.socket = socket;
         this.info = info;
@@ -53,21 +73,36 @@ public final class AgentProcess {
         return find(ProcessSocket.folder(), filter, timeout);
     }
 
-    static AgentProcess find(Path folder, Filter filter, Duration timeout) {
+    /** Like {@link #find}. If several match, takes the only router among them. */
+    public static AgentProcess findRouter(Filter filter, Duration timeout) {
+        List<AgentProcess> routers = running(ProcessSocket.folder(), filter.pid(), timeout).stream()
+                .filter(one -> filter.matches(one) && one.info.type().equals("router"))
+                .toList();
+        return routers.size() == 1 ? routers.get(0) : find(filter, timeout);
+    }
+
+    /** The processes that this user may ask. */
+    public static List<AgentProcess> all(Duration timeout) {
+        return running(ProcessSocket.folder(), Optional.empty(), timeout);
+    }
+
+    private static List<AgentProcess> running(Path folder, Optional<Long> wanted, Duration timeout) {
         List<AgentProcess> running = new ArrayList<>();
         for (Path file : files(folder)) {
             Matcher name = ProcessSocket.FILE_NAME.matcher(file.getFileName().toString());
             if (name.matches()) {
                 long pid = Long.parseLong(name.group(1));
-                if (filter.pid().map(wanted -> wanted == pid).orElse(true)) {
+                if (wanted.orElse(pid) == pid) {
                     at(pid, file, timeout).ifPresent(running::add);
                 }
             }
         }
-        List<AgentProcess> matching = running.stream()
-                .filter(one -> filter.id().map(one.info.id()::equals).orElse(true))
-                .filter(one -> filter.type().map(one.info.type()::equals).orElse(true))
-                .toList();
+        return running;
+    }
+
+    static AgentProcess find(Path folder, Filter filter, Duration timeout) {
+        List<AgentProcess> running = running(folder, filter.pid(), timeout);
+        List<AgentProcess> matching = running.stream().filter(filter::matches).toList();
         if (matching.isEmpty()) {
             throw new NodeException("no matching controller or router has an agent socket in " + folder
                     + (running.isEmpty() ? "" : " (running: " + names(running) + ")")
@@ -91,7 +126,7 @@ public final class AgentProcess {
     /** Empty for the socket of another user, and for one that a killed process has left. */
     private static Optional<AgentProcess> at(long pid, Path socket, Duration timeout) {
         try {
-            JsonNode info = new ObjectMapper().readTree(ask(socket, timeout, ProcessSocket.INFO));
+            JsonNode info = new ObjectMapper().readTree(AgentConnection.text(socket, timeout, ProcessSocket.INFO));
             return Optional.of(new AgentProcess(
                     pid,
                     socket,
@@ -99,6 +134,7 @@ public final class AgentProcess {
                             info.path("type").asText(),
                             info.path("id").asText(),
                             info.path("version").asText()),
+ info.path("alias").asText(),
                     timeout));
         } catch (SocketException refused) {
             return Optional.empty();
@@ -123,7 +159,7 @@ public final class AgentProcess {
     public String setLogLevel(LogLevel level) {
         String answer;
         try {
-            answer = PlainText.of(ask(socket, timeout, ProcessSocket.SET_LOG_LEVEL, level.code())
+            answer = PlainText.of(AgentConnection.text(socket, timeout, ProcessSocket.SET_LOG_LEVEL, level.code())
                     .strip());
         } catch (IOException e) {
             throw new NodeException(this + " did not confirm the log level: " + Explanation.of(e), e);
@@ -135,43 +171,59 @@ public final class AgentProcess {
         return answer;
     }
 
-    /** Sends a request, and reads until the process closes the connection. */
-    private static String ask(Path socket, Duration timeout, byte... request) throws IOException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        try (SocketChannel connection = SocketChannel.open(StandardProtocolFamily.UNIX);
-                Selector selector = Selector.open()) {
-            connection.configureBlocking(false);
-            connection.connect(UnixDomainSocketAddress.of(socket));
-            connection.finishConnect();
-            ProcessSocket.write(
-                    connection,
-                    ByteBuffer.allocate(ProcessSocket.MARK.length + request.length)
-                            .put(ProcessSocket.MARK)
-                            .put(request)
-                            .flip());
-            connection.register(selector, SelectionKey.OP_READ);
-            ByteBuffer answer = ByteBuffer.allocate(MAX_ANSWER);
-            while (answer.hasRemaining() && read(connection, answer)) {
-                long left = deadline - System.nanoTime();
-                if (left <= 0) {
-                    throw new IOException("no answer within " + GoDuration.text(timeout) + " (--timeout)");
-                }
-                selector.select(key -> {}, Math.max(1, left / 1_000_000));
-            }
-            return StandardCharsets.UTF_8.decode(answer.flip()).toString();
+    /** The stack of each thread. */
+    public String stack() {
+        return text(ProcessSocket.STACK);
+    }
+
+    /** Threads, processors and memory. */
+    public String stats() {
+        return text(ProcessSocket.STATS);
+    }
+
+    private String text(byte operation) {
+        try {
+            return AgentConnection.text(socket, timeout, operation);
+        } catch (IOException e) {
+            throw new NodeException(this + " did not answer: " + Explanation.of(e), e);
         }
     }
 
-    /** Returns false at the end of the answer. A process that leaves an operand unread ends it with a reset. */
-    private static boolean read(SocketChannel connection, ByteBuffer answer) throws IOException {
+    /**
+     * Returns the router's answer.
+     *
+     * @throws NodeException if the process has no router, or it refuses
+     */
+    public String ask(RouterRequest request) {
         try {
-            return connection.read(answer) >= 0;
-        } catch (SocketException reset) {
-            if (answer.position() == 0) {
-                throw new IOException("it closed the connection", reset);
+            Message answer = AgentConnection.ofRouter(socket, timeout, request.contentType);
+            if (!Results.isSuccess(answer)) {
+                throw new NodeException(this + " refused: " + PlainText.of(answer.bodyText().strip()));
             }
-            return false;
+            return answer.bodyText();
+        } catch (IOException e) {
+            throw new NodeException(this + " did not answer as a router: " + Explanation.of(e), e);
         }
+    }
+
+    public long pid() {
+        return pid;
+    }
+
+    public Path socket() {
+        return socket;
+    }
+
+    public ProcessInfo info() {
+        return info;
+    }
+
+    /** The file name of the executable; empty if this user may not see it. */
+    public String program() {
+        return ProcessHandle.of(pid)
+                .flatMap(process -> process.info().command())
+                .map(path -> path.replaceFirst(".*/", ""))
+                .orElse("");
     }
 
     @Override

@@ -15,18 +15,4 @@ final class ProcessReport {
                 + Runtime.getRuntime().availableProcessors() + "\nheap used: " + heap.getUsed() + "\nheap limit: "
                 + heap.getMax() + "\nJava: " + Runtime.version() + "\n";
     }
-
-    /** The stack of each thread. */
-    static String stacks() {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        StringBuilder text = new StringBuilder();
-        for (ThreadInfo thread : threads.dumpAllThreads(false, false)) {
-            text.append('"').append(thread.getThreadName()).append("\" ").append(thread.getThreadState());
-            for (StackTraceElement call : thread.getStackTrace()) {
-                text.append("\n    at ").append(call);
-            }
-            text.append("\n\n");
-        }
-        return text.toString();
-    }
 }

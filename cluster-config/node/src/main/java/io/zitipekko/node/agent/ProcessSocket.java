@@ -1,5 +1,7 @@
 package io.zitipekko.node.agent;
 
+import io.zitipekko.transport.control.StackDump;
+
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.logging.LogLevel;
 import io.zitipekko.node.logging.LogLevelSwitch;
@@ -183,7 +185,7 @@ public final class ProcessSocket implements AutoCloseable {
             byte operation = head.get();
             switch (operation) {
                 case INFO -> write(request, info.json());
-                case STACK -> write(request, ProcessReport.stacks());
+                case STACK -> write(request, StackDump.ofProcess());
                 case STATS, MEMORY -> write(request, ProcessReport.stats());
                 case VERSION -> write(request, "Java " + Runtime.version() + "\n");
                 case SET_LOG_LEVEL ->
@@ -216,7 +218,7 @@ public final class ProcessSocket implements AutoCloseable {
     private void serve(SocketChannel request) throws IOException {
         byte wanted = read(request, 1).get();
         byte own = info.type().equals("controller") ? CONTROLLER : ROUTER;
-        if (wanted == ANY || wanted == own) {
+        if (wanted == ANY || wanted == own || wanted == ROUTER && RouterAgent.isPresent()) {
             new AgentChannel(request, info.id(), new ClusterRequests(members)).serve();
         } else {
             write(request, "this process is a " + info.type());

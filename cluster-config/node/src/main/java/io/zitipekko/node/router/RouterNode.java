@@ -1,5 +1,7 @@
 package io.zitipekko.node.router;
 
+import io.zitipekko.node.agent.RouterAgent;
+
 import io.zitipekko.actors.router.CertificateFiles;
 import io.zitipekko.actors.router.RouterGuardian;
 import io.zitipekko.actors.router.RouterSettings;
@@ -33,9 +35,18 @@ public final class RouterNode {
     private final ActorSystem<RouterGuardian.Command> system;
     private final RouterGuardian.Running running;
 
+    private final CompletableFuture<Done> decommissioned;
+
     private RouterNode(ActorSystem<RouterGuardian.Command> system, RouterGuardian.Running running) {
         this.system = system;
         this.running = running;
+        RouterAgent agent = RouterAgent.register(running);
+        this.decommissioned = agent.decommissioned().toCompletableFuture();
+        var unused = decommissioned.thenRun(() -> {
+            LOG.warn("this router was decommissioned: stopping it");
+            system.terminate();
+        });
+        system.getWhenTerminated().whenComplete((done, failure) -> agent.close());
     }
 
     /**
@@ -105,6 +116,11 @@ public final class RouterNode {
 
     public RouterGuardian.Running running() {
         return running;
+    }
+
+    /** Whether the router ends because {@code agent router decommission} had it deleted. */
+    public boolean isDecommissioned() {
+        return decommissioned.isDone();
     }
 
     public CompletionStage<Done> stop() {

@@ -1,5 +1,8 @@
 package io.zitipekko.actors.router.inspection;
 
+import java.util.concurrent.CompletableFuture;
+import io.zitipekko.transport.control.StackDump;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -58,6 +61,8 @@ public final class RouterInspections {
                 .on("links", () -> links().toString())
                 .on("router-circuits", () -> circuits().toString())
                 .onEach("circuit:", id -> circuit(id))
+                .onEach("circuitAndStacks:", id -> circuit(id))
+                .onLater("stackdump", () -> CompletableFuture.supplyAsync(StackDump::ofProcess))
                 .on("router-edge-circuits", () -> edgeCircuits().toString())
                 .onLater("router-sdk-circuits", () -> new SdkCircuits(forwarder)
                         .ask(edge.map(EdgeSide::channels).orElse(List.of())))

@@ -1,233 +1,43 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.credentials.CredentialOptions;
-import io.zitipekko.management.ManagementClient;
-import io.zitipekko.management.ManagementException;
-import io.zitipekko.sdk.ZitiException;
-import io.zitipekko.sdk.ZitiIdentityFile;
-import io.zitipekko.sdk.auth.Credentials;
-import io.zitipekko.sdk.auth.SessionToken;
-import io.zitipekko.sdk.login.LoggedIn;
-import io.zitipekko.sdk.login.Login;
-import io.zitipekko.sdk.login.LoginOptions;
-import io.zitipekko.sdk.login.SecondTokens;
-import io.zitipekko.transport.address.ControllerUrl;
-import io.zitipekko.transport.identity.Fingerprint;
-import io.zitipekko.transport.identity.pem.Pem;
-import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.text.SavedText;
-import java.io.Console;
-import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Path;
-import java.security.cert.X509Certificate;
-import java.time.Clock;
-import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import javax.net.ssl.SSLContext;
-import picocli.CommandLine.Command;
+import io.zitipekko.command.Launcher;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import java.nio.file.Path;
+import io.zitipekko.command.TerminalText;
 
 /** {@code edge login}: logs in and saves the session for later commands. */
 @Command(name = "login", description = "Log in to a controller. Later commands use the saved session.")
-public final class LoginCommand implements Runnable {
-    private static final String USUAL = "localhost:1280";
-    private static final int MAX_PEM = 16 << 20;
-
+public class LoginCommand implements Runnable {
     @Parameters(
             arity = "0..1",
             paramLabel = "HOST:PORT",
             description = "Controller API address; https:// and a path are optional (default: the address in the"
                     + " identity file, else that of the last login, else "
-                    + USUAL + ").")
+                    + LoginFlags.USUAL + ").")
     String host = "";
 
     @Mixin
-    CredentialOptions proof = new CredentialOptions();
+    LoginFlags flags = new LoginFlags();
 
     @Option(
-            names = {"-f", "--file"},
-            paramLabel = "FILE",
-            description = "Log in with the certificate in this identity file.")
-    Path identity = Path.of("");
-
-    @Option(
-            names = {"-c", "--client-cert"},
-            paramLabel = "FILE",
-            description = "Log in with this client certificate (PEM).")
-    Path certificate = Path.of("");
-
-    @Option(
-            names = {"-k", "--client-key"},
-            paramLabel = "FILE",
-            description = "Private key of the client certificate (PEM).")
-    Path key = Path.of("");
-
-    @Option(
-            names = {"-t", "--token"},
-            description = "Use this existing session token instead of logging in.")
-    String token = "";
-
-    @Option(
-            names = "--ca",
-            paramLabel = "FILE",
-            description =
-                    "PEM file of CAs to trust (default: fetch them from the controller and ask for confirmation).")
-    Path ca = Path.of("");
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Trust the controller's CA bundle without asking.")
-    boolean yes;
+            names = "--read-only",
+            description = "Refuse every command that would change something. This prevents mistakes; the session itself"
+                    + " keeps its permissions.")
+    boolean readOnly;
 
     @Override
     public void run() {
-        if (certificate.toString().isEmpty() != key.toString().isEmpty()) {
-            throw new CommandFailure("-c FILE and -k FILE must be used together");
-        }
-        Optional<ZitiIdentityFile> file = identityFile();
-        URI base = ControllerUrl.base(address(file));
-        String url = base.toString();
-        KeyFiles keys = KeyFiles.of(identity, certificate, key);
-        if (token.isEmpty() && keys.isEmpty() && !proof.hasToken() && proof.user.isEmpty()) {
-            proof.user = userName();
-        }
-        try {
-            String trusted = authorities(url, file);
-            String who = token.isEmpty() ? logIn(url, trusted, keys) : withToken(url, trusted, keys);
-            System.out.println("logged in to " + url + who + "; session saved in " + SavedLogin.file());
-        } catch (ManagementException | CommandFailure e) {
-            throw base.getPort() < 0 && isUnreachable(e)
-                    ? new CommandFailure(
-                            e.getMessage() + " No port was given, so 443 was tried; controllers usually listen on 1280",
-                            e)
-                    : e;
-        }
-    }
-
-    private static boolean isUnreachable(Throwable failure) {
-        for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof IOException) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private Optional<ZitiIdentityFile> identityFile() {
-        if (identity.toString().isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(ZitiIdentityFile.read(identity));
-        } catch (IOException e) {
-            throw new CommandFailure("-f " + identity + " cannot be read: " + Explanation.of(e), e);
-        }
-    }
-
-    private String address(Optional<ZitiIdentityFile> file) {
-        return host.isBlank()
-                ? file.map(known -> known.controllers().get(0).toString())
-                        .or(SavedLogin::lastUrl)
-                        .orElse(USUAL)
-                : host;
-    }
-
-    /** Saves the session without a check. If it is invalid, the next command fails. */
-    private String withToken(String url, String trusted, KeyFiles keys) {
-        SessionToken given = new SessionToken(token.strip());
-        new SavedLogin(url, given.value(), trusted, null, null, null, keys)
-                .withOthers()
-                .save();
-        return "";
-    }
-
-    private String logIn(String url, String trusted, KeyFiles keys) {
-        SSLContext tls = keys.tls(trusted);
-        Credentials credentials = proof.credentials(!keys.isEmpty(), url, tls)
-                .orElseGet(() -> new Credentials.Certificate(keys.load(trusted)));
-        // The session of a log-in by password or token is valid without a certificate.
-        KeyFiles shown = credentials instanceof Credentials.Certificate ? keys : KeyFiles.NONE;
-        LoginOptions options = proof.login(url, tls);
-        SecondTokens seconds = new SecondTokens(options.tokens(), Clock.systemUTC());
-        try {
-            LoggedIn login = new Login(credentials, List.of(), options, seconds)
-                    .at(ManagementClient.site(url, shown.tls(trusted)))
-                    .toCompletableFuture()
-                    .join();
-            SavedLogin.of(
-                            url,
-                            login,
-                            trusted,
-                            seconds.current().toCompletableFuture().join(),
-                            shown)
-                    .withOthers()
-                    .save();
-            return " as " + login.identityName() + lasting(login);
-        } catch (CompletionException e) {
-            Throwable cause = ZitiException.unwrapped(e);
-            if (cause.getCause() instanceof CommandFailure own) {
-                // Our own dialog with the user or the provider failed, not the log-in at the controller.
-                throw own;
-            }
-            throw new CommandFailure(
-                    cause instanceof IOException
-                            ? "cannot reach the controller at " + url + ": " + Explanation.of(cause)
-                            : Explanation.of(cause),
-                    cause);
-        }
-    }
-
-    private static String lasting(LoggedIn login) {
-        Duration life = login.lifetime();
-        return login.renewal().isPresent() ? "" : " (expires after " + life.toMinutes() + " minutes of inactivity)";
-    }
-
-    private static String userName() {
-        Console console = System.console();
-        String typed = console == null ? null : console.readLine("username: ");
-        if (typed == null || typed.isBlank()) {
-            throw new CommandFailure(
-                    "no username given: add -u USER, or log in with -f IDENTITY.json, -e TOKEN.jwt or --browser");
-        }
-        return typed.strip();
-    }
-
-    private String authorities(String url, Optional<ZitiIdentityFile> file) {
-        if (!ca.toString().isEmpty()) {
-            try {
-                return SavedText.readAscii(ca, MAX_PEM);
-            } catch (IOException e) {
-                throw new CommandFailure("--ca " + ca + " cannot be read: " + Explanation.of(e), e);
-            }
-        }
-        Optional<String> known = file.map(ZitiIdentityFile::ca).filter(text -> text.startsWith("pem:"));
-        if (known.isPresent()) {
-            return known.get().substring("pem:".length());
-        }
-        List<X509Certificate> found = ManagementClient.fetchAuthorities(url);
-        if (!yes) {
-            confirm(url, found);
-        }
-        return Pem.write(found);
-    }
-
-    private static void confirm(String url, List<X509Certificate> found) {
-        System.err.println(url + " presents these CA certificates:");
-        found.forEach(c -> System.err.println("  " + c.getSubjectX500Principal() + "  SHA-1 " + Fingerprint.of(c)));
-        Console console = System.console();
-        if (console == null) {
-            throw new CommandFailure("cannot confirm the CA certificates without a terminal: add --ca FILE or --yes");
-        }
-        String answer = console.readLine("trust them? [y/N] ");
-        if (answer == null || !answer.strip().toLowerCase(Locale.ROOT).matches("y|yes")) {
-            throw new CommandFailure("login aborted: CA certificates not trusted");
+        Path file = LoginFiles.of(LoginFiles.selected());
+        LoginFlags.Session session = flags.logIn(host);
+        SavedLogin login = session.login().withOthers();
+        (readOnly ? login.asReadOnly() : login).save();
+        System.out.println("logged in to " + login.url() + TerminalText.line(session.about())
+                + (readOnly ? ", read-only" : "") + "; session saved in " + file);
+        if (!login.name().equals(LoginFiles.current())) {
+            System.out.println("to use it, add '-i " + login.name() + "' to a command, or run '" + Launcher.typed()
+                    + " login use " + login.name() + "'");
         }
     }
 }

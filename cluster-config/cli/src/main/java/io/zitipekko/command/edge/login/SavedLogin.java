@@ -1,5 +1,7 @@
 package io.zitipekko.command.edge.login;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jwt.JWTParser;
 import io.zitipekko.command.CommandFailure;
@@ -33,8 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last log-in. It is stored in the file {@code ziti-pekko.json}, which only its owner can read, in the folder {@code $ZITI_CONFIG_DIR} or
- * {@code ~/.config/ziti}. Files of older releases have only the first three fields.
+ * A login in one of the {@link LoginFiles}, which only its owner can read. Files of older releases have only the first three fields.
  *
  * @param url address of the controller, e.g. {@code https://localhost:1280}
  * @param token token of the session; a secret
@@ -44,6 +45,8 @@ import org.slf4j.LoggerFactory;
  * @param secondToken token of an identity provider, if the authentication policy requires one in each request; a secret
  * @param keyFiles files of the client certificate, if the session is valid only with one
  * @param others addresses of the network's other controllers, which also know the session; null in files of older releases
+ * @param name chooses the file, and is not stored in it
+ * @param readOnly whether commands refuse to change anything. Stored only if true, because older releases refuse unknown fields
  */
 public record SavedLogin(
         String url,
@@ -53,7 +56,9 @@ public record SavedLogin(
         @Nullable String refreshToken,
         @Nullable String secondToken,
         @Nullable KeyFiles keyFiles,
-        @Nullable List<String> others) {
+        @Nullable List<String> others,
+        String name,
+        boolean readOnly) {
     /** System property for the folder. It precedes the environment variables, so that one process can use several log-ins. */
     public static final String FOLDER = "ziti.login.folder";
 
@@ -70,7 +75,7 @@ public record SavedLogin(
             @Nullable String refreshToken,
             @Nullable String secondToken,
             @Nullable KeyFiles keyFiles) {
-        this(url, token, caPem, provider, refreshToken, secondToken, keyFiles, null);
+        this(url, token, caPem, provider, refreshToken, secondToken, keyFiles, null, LoginFiles.selected(), false);
     }
 
     static SavedLogin of(String url, LoggedIn login, String caPem, Optional<String> secondToken, KeyFiles keyFiles) {
@@ -84,49 +89,52 @@ public record SavedLogin(
                 keyFiles);
     }
 
-    static Path file() {
-        String own = System.getProperty(FOLDER, "");
-        return (own.isEmpty() ? folder(System.getenv()) : Path.of(own)).resolve("ziti-pekko.json");
+    Path file() {
+        return LoginFiles.of(name);
     }
 
-    /** Reads {@code HOME} first, because the JDK ignores it and takes the home folder from the system's user database. */
-    static Path folder(Map<String, String> environment) {
-        String own = environment.getOrDefault("ZITI_CONFIG_DIR", "");
-        String home = environment.getOrDefault("HOME", "");
-        return own.isBlank()
-                ? Path.of(home.isBlank() ? System.getProperty("user.home") : home, ".config", "ziti")
-                : Path.of(own);
+    /** The login that the running command uses, if it exists. */
+    static Optional<SavedLogin> find() {
+        String name = LoginFiles.selected();
+        return Files.exists(LoginFiles.of(name)) ? Optional.of(load(name)) : Optional.empty();
     }
 
-    /** Address of the controller of the last log-in. */
-    static Optional<String> lastUrl() {
-        return Files.exists(file()) ? Optional.of(load().url()) : Optional.empty();
-    }
-
+    /** The login that the running command uses. */
     public static SavedLogin load() {
-        if (!Files.exists(file())) {
-            throw new CommandFailure(
-                    "not logged in: run '" + ProgramName.typed() + " edge login HOST:PORT -u USER' first");
+        return load(LoginFiles.selected());
+    }
+
+    static SavedLogin load(String name) {
+        Path file = LoginFiles.of(name);
+        if (!Files.exists(file)) {
+            throw new CommandFailure("not logged in: run '" + ProgramName.typed() + " edge login HOST:PORT -u USER"
+                    + (name.equals(LoginFiles.DEFAULT) ? "" : " -i " + name) + "' first");
         }
         try {
-            return JSON.readValue(file().toFile(), SavedLogin.class);
+            if (JSON.readTree(file.toFile()) instanceof ObjectNode stored) {
+                return JSON.treeToValue(stored.put("name", name), SavedLogin.class);
+            }
+            throw new IOException("it is not a JSON object");
         } catch (IOException e) {
-            throw new CommandFailure("the saved login in " + file() + " cannot be read: log in again", e);
+            throw new CommandFailure("the saved login in " + file + " cannot be read: log in again", e);
+        }
+    }
+
+    /** Ends the session at the controller. */
+    public void endSession() {
+        SSLContext tls = tls();
+        client(tls).endSession();
+        if (provider != null && refreshToken != null) {
+            // The client may have gone on at another controller.
+            SavedLogin there = isLast() ? load(name) : this;
+            Login.ended(there.site(tls), there.renewal()).toCompletableFuture().join();
         }
     }
 
     /** Ends the session and deletes the file. Also deletes it when the controller cannot be reached. */
     void end() {
         try {
-            SSLContext tls = tls();
-            client(tls).endSession();
-            if (provider != null && refreshToken != null) {
-                // The client may have gone on at another controller.
-                SavedLogin there = isLast() ? load() : this;
-                Login.ended(there.site(tls), there.renewal())
-                        .toCompletableFuture()
-                        .join();
-            }
+            endSession();
         } finally {
             try {
                 Files.deleteIfExists(file());
@@ -148,7 +156,7 @@ public record SavedLogin(
             return this;
         }
         // Another command may have renewed this log-in. The controller then soon refuses the old refresh token.
-        SavedLogin saved = Files.exists(file()) ? load() : this;
+        SavedLogin saved = Files.exists(file()) ? load(name) : this;
         SavedLogin newest = saved.controllers().contains(url) && saved.session().equals(session()) ? saved : this;
         return newest.needsRenewal() ? newest.renewed(newest.tls()) : newest;
     }
@@ -180,7 +188,7 @@ public record SavedLogin(
         if (secondToken != null) {
             credentials.add(SessionToken.bearer(secondToken));
         }
-        return new ManagementClient(controllers(), credentials, tls, this::goOnAt);
+        return new ManagementClient(controllers(), credentials, tls, this::goOnAt, SessionOptions.current().requests().withReadOnly(readOnly));
     }
 
     /** The controllers that know this session. Commands use the first one that answers. */
@@ -202,7 +210,11 @@ public record SavedLogin(
     }
 
     private SavedLogin with(@Nullable List<String> others) {
-        return new SavedLogin(url, token, caPem, provider, refreshToken, secondToken, keyFiles, others);
+        return new SavedLogin(url, token, caPem, provider, refreshToken, secondToken, keyFiles, others, name, readOnly);
+    }
+
+    SavedLogin asReadOnly() {
+        return new SavedLogin(url, token, caPem, provider, refreshToken, secondToken, keyFiles, others, name, true);
     }
 
     /** This log-in with another controller as the preferred one. */
@@ -218,13 +230,13 @@ public record SavedLogin(
                 refreshToken,
                 secondToken,
                 keyFiles,
-                controllers().stream().filter(each -> !each.equals(other)).toList());
+                controllers().stream().filter(each -> !each.equals(other)).toList(), name, readOnly);
     }
 
     /** Later commands begin at this controller, too. Otherwise each of them would wait for the one that does not answer. */
     private void goOnAt(String other) {
         boolean last = isLast();
-        if (last && load().url().equals(other)) {
+        if (last && load(name).url().equals(other)) {
             // Another client of the same command was first.
             return;
         }
@@ -259,8 +271,17 @@ public record SavedLogin(
         try {
             LoggedIn next =
                     Login.renewed(site(tls), renewal()).toCompletableFuture().join();
-            return of(url, next, caPem, Optional.ofNullable(secondToken), keyFiles == null ? KeyFiles.NONE : keyFiles)
-                    .with(others);
+            return new SavedLogin(
+                    url,
+                    next.token().value(),
+                    caPem,
+                    next.renewal().map(LoggedIn.Renewal::provider).orElse(null),
+                    next.renewal().map(LoggedIn.Renewal::token).orElse(null),
+                    secondToken,
+                    keyFiles,
+                    others,
+                    name,
+                    readOnly);
         } catch (CompletionException e) {
             Throwable cause = ZitiException.unwrapped(e);
             if (cause instanceof IOException) {
@@ -278,7 +299,7 @@ public record SavedLogin(
         if (!Files.exists(file())) {
             return false;
         }
-        SavedLogin saved = load();
+        SavedLogin saved = load(name);
         return refreshToken == null ? saved.token().equals(token) : refreshToken.equals(saved.refreshToken());
     }
 
@@ -294,11 +315,9 @@ public record SavedLogin(
     }
 
     void save() {
-        try {
-            PkiFolder.write(file(), JSON.writeValueAsString(this), "rw-------");
-        } catch (IOException e) {
-            throw new CommandFailure("cannot save the login in " + file() + ": " + Explanation.of(e), e);
-        }
+        ObjectNode stored = JSON.valueToTree(this);
+        stored.remove(readOnly ? List.of("name") : List.of("name", "readOnly"));
+        PkiFolder.write(file(), stored.toString(), "rw-------");
     }
 
     @Override

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 
 /** {@code edge update terminator}. */
 @Command(name = "terminator", description = "Update a terminator. 'edge list terminators' shows the ids.")
-final class UpdateTerminator extends Change.Tagged {
+public class UpdateTerminator extends Change.Tagged {
     @Option(names = "--router", description = "New router, by name or id.")
     @Nullable
     String router;

@@ -1,0 +1,30 @@
+package io.zitipekko.command.edge;
+
+import picocli.CommandLine.Command;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.JsonOutput;
+import picocli.CommandLine.Mixin;
+import io.zitipekko.command.edge.login.SavedLogin;
+import java.util.stream.Stream;
+import io.zitipekko.command.Table;
+
+/** {@code edge version}. */
+@Command(name = "version", description = "Print the version of the controller.")
+final class ControllerVersion implements Runnable {
+    @Mixin
+    JsonOutput json = new JsonOutput();
+
+    @Override
+    public void run() {
+        JsonNode answer = SavedLogin.load().client().call("GET", "version", null);
+        if (json.isRequested()) {
+            System.out.println(answer.toPrettyString());
+            return;
+        }
+        Table table = new Table("VERSION", "REVISION", "BUILT", "RUNTIME");
+        table.add(Stream.of("version", "revision", "buildDate", "runtimeVersion")
+                .map(field -> answer.path("data").path(field).asText(""))
+                .toArray(String[]::new));
+        table.print(System.out);
+    }
+}

@@ -1,0 +1,5 @@
+/** The tables of entities. */
+@NullMarked
+package io.zitipekko.command.edge.list;
+
+import org.jspecify.annotations.NullMarked;

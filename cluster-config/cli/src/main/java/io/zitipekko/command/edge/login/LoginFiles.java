@@ -1,0 +1,92 @@
+package io.zitipekko.command.edge.login;
+
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.transport.text.Explanation;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.nio.file.NoSuchFileException;
+import java.util.Objects;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.text.SavedText;
+import java.util.stream.Stream;
+
+/**
+ * The files of saved logins, in {@code $ZITI_CONFIG_DIR} or {@code ~/.config/ziti}. Each login has its own, so that commands at two networks cannot
+ * overwrite each other's refresh tokens.
+ *
+ * <pre>
+ *   ziti-pekko.json         the login 'default', and the only one that release 0.1.0 knows
+ *   ziti-pekko.NAME.json    another login
+ *   ziti-pekko.current      the name that 'use' has chosen
+ * </pre>
+ */
+final class LoginFiles {
+    static final String DEFAULT = "default";
+    private static final String NAME = "[\\p{L}\\p{N}_][\\p{L}\\p{N}_.@:-]{0,63}";
+    private static final Pattern FILE = Pattern.compile("ziti-pekko(?:\\.(" + NAME + "))?\\.json");
+
+    private LoginFiles() {}
+
+    /** Reads {@code HOME} first, because the JDK ignores it and takes the home folder from the system's user database. */
+    private static Path folder() {
+        String own = System.getProperty(SavedLogin.FOLDER, System.getenv().getOrDefault("ZITI_CONFIG_DIR", ""));
+        String home = System.getenv().getOrDefault("HOME", "");
+        return own.isBlank()
+                ? Path.of(home.isBlank() ? System.getProperty("user.home") : home, ".config", "ziti")
+                : Path.of(own);
+    }
+
+    static Path of(String name) {
+        return folder().resolve(checked(name).equals(DEFAULT) ? "ziti-pekko.json" : "ziti-pekko." + name + ".json");
+    }
+
+    private static String checked(String name) {
+        if (!name.matches(NAME)) {
+            throw new CommandFailure(
+                    "'" + name + "' cannot name a login (expected: 1 to 64 letters, digits and _ . @ : -)");
+        }
+        return name;
+    }
+
+    private static Path choice() {
+        return folder().resolve("ziti-pekko.current");
+    }
+
+    /** The login that the running command uses. */
+    static String selected() {
+        return SessionOptions.current().identity().orElseGet(LoginFiles::current);
+    }
+
+    /** The login of commands without {@code --cli-identity}. */
+    static String current() {
+        try {
+            return SavedText.read(choice(), 1024).strip();
+        } catch (NoSuchFileException neverChosen) {
+            return DEFAULT;
+        } catch (IOException e) {
+            throw new CommandFailure(choice() + " cannot be read: " + Explanation.of(e), e);
+        }
+    }
+
+    static void use(String name) {
+        PkiFolder.write(choice(), checked(name) + "\n", "rw-------");
+    }
+
+    static List<String> names() {
+        try (Stream<Path> files = Files.list(folder())) {
+            return files.map(file -> FILE.matcher(file.getFileName().toString()))
+                    .filter(Matcher::matches)
+                    .map(name -> Objects.requireNonNullElse(name.group(1), DEFAULT))
+                    .sorted()
+                    .toList();
+        } catch (NoSuchFileException neverLoggedIn) {
+            return List.of();
+        } catch (IOException e) {
+            throw new CommandFailure(folder() + " cannot be read: " + Explanation.of(e), e);
+        }
+    }
+}
