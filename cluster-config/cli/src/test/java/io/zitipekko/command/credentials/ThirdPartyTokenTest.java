@@ -41,6 +41,15 @@ class ThirdPartyTokenTest {
     }
 
     @Test
+    void anAdministratorSeesTheClaimsOfEachToken() throws Exception {
+        ProviderTokens tokens = new ProviderTokens(idp.provider("ACCESS"), byBrowser(state -> state));
+
+        assertThat(tokens.claims("access_token")).contains("\"aud\"", "ziti").doesNotContain(FakeIdp.ACCESS_TOKEN);
+        assertThat(tokens.claims("refresh_token")).isEqualTo("none");
+        assertThat(tokens.forController()).isEqualTo(FakeIdp.ACCESS_TOKEN);
+    }
+
+    @Test
     void anAudienceIsRequestedForAccessTokensOnly() {
         BrowserLogin login = new BrowserLogin(FreePorts.neighbors(1), page -> {
             throw new CommandFailure(page.getQuery());

@@ -68,7 +68,7 @@ final class PkiCommandTest {
     }
 
     @Test
-    void aKeyServesACertificateAndARequest(@TempDir Path pki) throws IOException {
+    void aKeyServesACertificateAndARequest(@TempDir Path pki) throws Exception {
         for (String line : List.of(
                 "root --trust-domain test",
                 "key --ca-name root-ca --key-file shared --curve P384",

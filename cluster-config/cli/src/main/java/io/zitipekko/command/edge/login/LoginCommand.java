@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.login;
 
+import picocli.CommandLine.Command;
 import io.zitipekko.command.Launcher;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
