@@ -1,7 +1,5 @@
 package io.zitipekko.api.fabric;
 
-import io.zitipekko.transport.control.StackDump;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -20,6 +18,7 @@ import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.management.entity.Fields;
 import io.zitipekko.api.management.entity.ManagementContext;
+import io.zitipekko.transport.control.StackDump;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

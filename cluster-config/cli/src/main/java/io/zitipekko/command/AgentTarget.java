@@ -1,29 +1,39 @@
 package io.zitipekko.command;
 
 import io.zitipekko.node.agent.AgentProcess;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import java.util.Optional;
 
 /** The options by which {@code agent} commands choose a process on this machine. */
 public final class AgentTarget {
-    @Option(names = {"-p", "--pid"}, description = "Process id of the node, if several run on this machine.")
+    @Option(
+            names = {"-p", "--pid"},
+            description = "Process id of the node, if several run on this machine.")
     @Nullable
     Long pid;
 
-    @Option(names = {"-i", "--app-id"}, description = "Node id, if several nodes run on this machine.")
+    @Option(
+            names = {"-i", "--app-id"},
+            description = "Node id, if several nodes run on this machine.")
     @Nullable
     String id;
 
-    @Option(names = {"-t", "--app-type"}, description = "controller or router, if both run on this machine.")
+    @Option(
+            names = {"-t", "--app-type"},
+            description = "controller or router, if both run on this machine.")
     @Nullable
     String type;
 
-    @Option(names = {"-n", "--process-name"}, description = "Name of the node's executable, as 'agent list' shows it.")
+    @Option(
+            names = {"-n", "--process-name"},
+            description = "Name of the node's executable, as 'agent list' shows it.")
     @Nullable
     String program;
 
-    @Option(names = {"-a", "--app-alias"}, description = "Alias of an OpenZiti node.")
+    @Option(
+            names = {"-a", "--app-alias"},
+            description = "Alias of an OpenZiti node.")
     @Nullable
     String alias;
 

@@ -1,17 +1,15 @@
 package io.zitipekko.command;
 
-import io.zitipekko.command.edge.DeleteEntities;
-import io.zitipekko.command.edge.list.ListEntities;
-import io.zitipekko.command.edge.login.SessionOptions;
-
 import com.typesafe.config.ConfigFactory;
-import io.zitipekko.command.application.EnrollCommand;
 import io.zitipekko.command.application.HostCommand;
 import io.zitipekko.command.application.ProxyCommand;
 import io.zitipekko.command.cluster.AgentCommand;
 import io.zitipekko.command.cluster.OpsCommand;
 import io.zitipekko.command.create.CreateFileCommand;
+import io.zitipekko.command.edge.DeleteEntities;
 import io.zitipekko.command.edge.EdgeCommand;
+import io.zitipekko.command.edge.list.ListEntities;
+import io.zitipekko.command.edge.login.SessionOptions;
 import io.zitipekko.command.fleet.FabricCommand;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.logging.ProcessLog;
@@ -46,12 +44,12 @@ import picocli.CommandLine.Command;
     EdgeCommand.class,
     FabricCommand.class,
     Shortcuts.Login.class,
- ListEntities.OfEdge.class,
- CreateFileCommand.class,
- Shortcuts.Update.class,
- DeleteEntities.OfEdge.class,
- Shortcuts.Enroll.class,
- Shortcuts.Run.class,
+    ListEntities.OfEdge.class,
+    CreateFileCommand.class,
+    Shortcuts.Update.class,
+    DeleteEntities.OfEdge.class,
+    Shortcuts.Enroll.class,
+    Shortcuts.Run.class,
     ProxyCommand.class,
     HostCommand.class,
     AgentCommand.class,
@@ -69,7 +67,8 @@ public final class Main {
 
     /** The commands that use the saved login. */
     private static final Set<String> ADMINISTRATION = Set.of(
-            "edge fabric ops login list ls create update delete invite expose unexpose explain status export plan apply".split(" "));
+            "edge fabric ops login list ls create update delete invite expose unexpose explain status export plan apply"
+                    .split(" "));
 
     private Main() {}
 

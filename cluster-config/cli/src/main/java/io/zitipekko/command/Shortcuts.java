@@ -1,16 +1,16 @@
 package io.zitipekko.command;
 
-import picocli.CommandLine.Command;
-import io.zitipekko.command.run.ControllerCommand;
 import io.zitipekko.command.application.EnrollCommand;
-import io.zitipekko.command.fabric.FabricChange;
-import java.util.List;
 import io.zitipekko.command.edge.login.LoginCommand;
 import io.zitipekko.command.edge.login.LogoutCommand;
-import io.zitipekko.command.quickstart.QuickstartCommand;
-import io.zitipekko.command.run.RouterCommand;
-import io.zitipekko.command.edge.update.UpdateCommand;
 import io.zitipekko.command.edge.login.UseCommand;
+import io.zitipekko.command.edge.update.UpdateCommand;
+import io.zitipekko.command.fabric.FabricChange;
+import io.zitipekko.command.quickstart.QuickstartCommand;
+import io.zitipekko.command.run.ControllerCommand;
+import io.zitipekko.command.run.RouterCommand;
+import java.util.List;
+import picocli.CommandLine.Command;
 
 /** OpenZiti's other spellings of commands. The classes that they name do the work. */
 final class Shortcuts {
@@ -27,7 +27,9 @@ final class Shortcuts {
     static final class Update {}
 
     @Command(name = "login", description = "Log in to a controller. Later commands use the saved session.")
-    @Subcommands(value = UseCommand.class, renamed = @Subcommands.Renamed(name = "forget", command = LogoutCommand.class))
+    @Subcommands(
+            value = UseCommand.class,
+            renamed = @Subcommands.Renamed(name = "forget", command = LogoutCommand.class))
     static final class Login extends LoginCommand {}
 
     @Command(name = "enroll", description = EnrollCommand.DESCRIPTION)

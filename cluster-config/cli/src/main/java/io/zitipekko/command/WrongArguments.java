@@ -58,7 +58,8 @@ final class WrongArguments implements IParameterExceptionHandler {
             }
         }
         if (options.isEmpty()) {
-            return command.getSubcommands().isEmpty() || !command.getCommandSpec().positionalParameters().isEmpty()
+            return command.getSubcommands().isEmpty()
+                            || !command.getCommandSpec().positionalParameters().isEmpty()
                     ? "too many arguments: " + String.join(", ", others) + " (quote values that contain spaces)"
                     : "unknown command " + others.get(0)
                             + (OPENZITI.contains(path(command).split(" ")[0]) ? ELSEWHERE : "");

@@ -1,7 +1,6 @@
 package io.zitipekko.command;
 
 import io.zitipekko.command.edge.login.SessionOptions;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -76,10 +75,12 @@ final class CliReference {
         page.append("\n");
         arguments(command);
         Map<Boolean, List<CommandSpec>> known = subcommands(command).stream()
-                .collect(Collectors.partitioningBy(each -> first.containsKey(each.userObject().getClass())));
+                .collect(Collectors.partitioningBy(
+                        each -> first.containsKey(each.userObject().getClass())));
         if (!known.get(true).isEmpty()) {
             page.append(known.get(true).stream()
-                    .map(each -> "[" + each.name() + "]" + link(first.get(each.userObject().getClass())).replaceFirst(".*]", ""))
+                    .map(each -> "[" + each.name() + "]"
+                            + link(first.get(each.userObject().getClass())).replaceFirst(".*]", ""))
                     .collect(Collectors.joining(", ", "\nSubcommands that are described above: ", ".\n")));
         }
         known.get(false).forEach(each -> describe(each, "###"));

@@ -1,13 +1,14 @@
 package io.zitipekko.command;
 
-import java.util.ArrayList;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CompletionScriptsTest {
     private static final String BASH = new CompletionScripts(Main.commandLine().getCommandSpec()).of("bash");
@@ -22,7 +23,10 @@ class CompletionScriptsTest {
         "enroll alice, ''"
     })
     void bashCompletesTheLastWord(String typed, String offered, @TempDir Path folder) throws Exception {
-        Path script = Files.writeString(folder.resolve("test.bash"), BASH + """
+        Path script = Files.writeString(
+                folder.resolve("test.bash"),
+                BASH
+                        + """
                 COMP_WORDS=(ziti-pekko "$@"); COMP_CWORD=$#
                 _ziti_pekko; echo "${COMPREPLY[*]}"
                 """);

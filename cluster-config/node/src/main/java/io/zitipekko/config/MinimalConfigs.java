@@ -89,47 +89,66 @@ public final class MinimalConfigs {
      * @param hosts whether the router hosts services itself
      */
     public static String router(String name, TransportAddress address, TransportAddress controller, boolean hosts) {
-        return String.format(
-                Locale.ROOT,
+        return router(name, address, controller, new RouterRoles(true, true, hosts ? "host" : "", ""));
+    }
+
+    /**
+     * What a router does besides dialing links.
+     *
+     * @param acceptsLinks whether other routers dial it
+     * @param acceptsSdks whether it has an edge listener
+     * @param tunnelMode mode of its tunneler; empty for none
+     * @param lanInterface where a tunneler in the mode tproxy intercepts for other machines; may be empty
+     */
+    public record RouterRoles(boolean acceptsLinks, boolean acceptsSdks, String tunnelMode, String lanInterface) {}
+
+    /** Like the other method, for a router with these roles. */
+    public static String router(String name, TransportAddress address, TransportAddress controller, RouterRoles roles) {
+        String links =
                 """
+                  listeners:
+                    - binding: transport
+                      bind: tls:%s
+                      advertise: tls:%s
+                """
+                        .formatted(listening(address), address.hostAndPort());
+        String edge =
+                """
+                  - binding: edge
+                    address: tls:%s
+                    options:
+                      advertise: %s
+                """
+                        .formatted(listening(address), value(address));
+        String tunnel = "  - binding: tunnel\n    options:\n      mode: " + roles.tunnelMode() + "\n"
+                + (roles.lanInterface().isEmpty() ? "" : "      lanIf: " + quoted(roles.lanInterface()) + "\n");
+        String listeners =
+                (roles.acceptsSdks() ? edge : "") + (roles.tunnelMode().isEmpty() ? "" : tunnel);
+        String csr =
+                "csr:\n  sans:\n    " + (isIp(address.host()) ? "ip" : "dns") + ": [" + quoted(address.host()) + "]\n";
+        return """
                 v: 3
                 identity:
-                  cert: %1$s
-                  server_cert: %2$s
-                  key: %3$s
-                  ca: %4$s
+                  cert: %s
+                  server_cert: %s
+                  key: %s
+                  ca: %s
                 ctrl:
-                  endpoint: tls:%5$s
-                  endpointsFile: %6$s
+                  endpoint: tls:%s
+                  endpointsFile: %s
                 link:
                   dialers:
                     - binding: transport
-                  listeners:
-                    - binding: transport
-                      bind: tls:%7$s
-                      advertise: tls:%8$s
-                listeners:
-                  - binding: edge
-                    address: tls:%7$s
-                    options:
-                      advertise: %12$s
-                %11$sedge:
-                  csr:
-                    sans:
-                      %9$s: [%10$s]
-                """,
-                quoted(name + "/client.cert"),
-                quoted(name + "/server.cert"),
-                quoted(name + "/key"),
-                quoted(name + "/ca"),
-                controller.hostAndPort(),
-                quoted(name + "/endpoints.yml"),
-                listening(address),
-                address.hostAndPort(),
-                isIp(address.host()) ? "ip" : "dns",
-                quoted(address.host()),
-                hosts ? "  - binding: tunnel\n    options:\n      mode: host\n" : "",
-                value(address));
+                """
+                        .formatted(
+                                quoted(name + "/client.cert"),
+                                quoted(name + "/server.cert"),
+                                quoted(name + "/key"),
+                                quoted(name + "/ca"),
+                                controller.hostAndPort(),
+                                quoted(name + "/endpoints.yml"))
+                + (roles.acceptsLinks() ? links : "")
+                + (listeners.isEmpty() ? csr : "listeners:\n" + listeners + "edge:\n" + csr.indent(2));
     }
 
     /** The bind address. A node named localhost can be reached only from this machine, so it listens only here. */

@@ -51,8 +51,15 @@ public final class ManagementClient {
     /** Answers to the end of a session that has ended already. */
     private static final Set<Integer> ENDED_BEFORE = Set.of(401, MISSING);
     /** Collections whose entities have an id but no name. */
-    private static final Set<String> NAMELESS =
-            Set.of("api-sessions", "authenticators", "circuits", "enrollments", "links", "revocations", "sessions", "terminators");
+    private static final Set<String> NAMELESS = Set.of(
+            "api-sessions",
+            "authenticators",
+            "circuits",
+            "enrollments",
+            "links",
+            "revocations",
+            "sessions",
+            "terminators");
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -91,7 +98,11 @@ public final class ManagementClient {
      * @param moved is told the URL of the controller that gets the requests from now on
      */
     public ManagementClient(
-            List<String> urls, List<Map.Entry<String, String>> credentials, SSLContext tls, Consumer<String> moved, RequestSettings settings) {
+            List<String> urls,
+            List<Map.Entry<String, String>> credentials,
+            SSLContext tls,
+            Consumer<String> moved,
+            RequestSettings settings) {
         this.controllers = new ControllerAddresses(urls, moved);
         this.credentials = List.copyOf(credentials);
         this.http = new HttpsCalls(tls, settings.timeout(), LARGEST_ANSWER);
@@ -233,8 +244,12 @@ public final class ManagementClient {
 
     /** @param options body of the request */
     public boolean deleteIfPresent(String collection, String id, @Nullable ObjectNode options) {
-        JsonNode answer =
-                exchange("DELETE", base + collection + "/" + id, options == null ? null : options.toString(), "application/json", Set.of(MISSING));
+        JsonNode answer = exchange(
+                "DELETE",
+                base + collection + "/" + id,
+                options == null ? null : options.toString(),
+                "application/json",
+                Set.of(MISSING));
         if (!answer.has("error")) {
             return true;
         }
@@ -341,8 +356,9 @@ public final class ManagementClient {
      */
     public String resolve(String collection, String named) {
         return find(collection, named)
-                .orElseThrow(() -> new ManagementException("none of the " + collection + " has the name or id '" + named
-                        + "': see '" + ProgramName.typed() + (base.equals(FABRIC) ? " fabric" : " edge") + " list " + collection + "'"));
+                .orElseThrow(() -> new ManagementException(
+                        "none of the " + collection + " has the name or id '" + named + "': see '" + ProgramName.typed()
+                                + (base.equals(FABRIC) ? " fabric" : " edge") + " list " + collection + "'"));
     }
 
     /** Like {@link #resolve}, for a router with or without an edge. */

@@ -1,9 +1,9 @@
 package io.zitipekko.management;
 
-import java.util.function.Consumer;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a {@link ManagementClient} sends its requests.

@@ -7,11 +7,11 @@ import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
+import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.text.SavedText;
-import io.zitipekko.transport.pki.Csr;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -109,7 +109,11 @@ public final class PkiFolder {
         if (Files.exists(file)) {
             throw new PkiException(file + " already exists: choose another --csr-file");
         }
-        write(file, Csr.create(subject, AlternativeNames.NONE, KeyPairs.of(key(authority, key))).pem(), "rw-r--r--");
+        write(
+                file,
+                Csr.create(subject, AlternativeNames.NONE, KeyPairs.of(key(authority, key)))
+                        .pem(),
+                "rw-r--r--");
         return file;
     }
 
@@ -264,7 +268,9 @@ public final class PkiFolder {
 
     private Optional<KeyPair> keptKeys(String issuer, String fileName, Optional<X509Certificate> old) {
         return rsaBits.isEmpty() && keyName.isEmpty() && Files.exists(keyFile(issuer, fileName))
-                ? Optional.of(key(issuer, fileName)).map(key -> old.map(certificate -> new KeyPair(certificate.getPublicKey(), key)).orElseGet(() -> KeyPairs.of(key)))
+                ? Optional.of(key(issuer, fileName))
+                        .map(key -> old.map(certificate -> new KeyPair(certificate.getPublicKey(), key))
+                                .orElseGet(() -> KeyPairs.of(key)))
                 : Optional.empty();
     }
 

@@ -1,10 +1,9 @@
 package io.zitipekko.command.application;
 
-import io.zitipekko.command.WithoutLogin;
-
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.TokenFile;
+import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
@@ -23,14 +22,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code enroll TOKEN.jwt} and {@code edge enroll}: exchanges an enrollment token for an identity file. The token names the method. */
-@Command(
-        name = "enroll",
-        description = EnrollCommand.DESCRIPTION)
+@Command(name = "enroll", description = EnrollCommand.DESCRIPTION)
 @WithoutLogin
 public class EnrollCommand implements Runnable {
-    public static final String DESCRIPTION = "Enroll an identity and write its identity file. Some tokens need more options: -u for a"
-                + " password (updb); -c and -k for a third-party CA certificate; -e, --browser or --device"
-                + " for a network JWT ('edge list network-jwts').";
+    public static final String DESCRIPTION =
+            "Enroll an identity and write its identity file. Some tokens need more options: -u for a"
+                    + " password (updb); -c and -k for a third-party CA certificate; -e, --browser or --device"
+                    + " for a network JWT ('edge list network-jwts').";
 
     @Parameters(arity = "0..1", paramLabel = "TOKEN.jwt", description = "Enrollment token file.")
     Path token = Path.of("");

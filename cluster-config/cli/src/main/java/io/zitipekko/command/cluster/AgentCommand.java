@@ -16,7 +16,14 @@ import picocli.CommandLine.Parameters;
 
 /** {@code agent …}: asks a node that runs on this machine as the same user. Needs no login. */
 @Command(name = "agent", description = "Manage a node that runs on this machine. Needs no login.")
-@Subcommands({ProcessCommands.ListNodes.class, ProcessCommands.Stack.class, ProcessCommands.Stats.class, SetLogLevelCommand.class, AgentCommand.Cluster.class, ProcessCommands.Router.class})
+@Subcommands({
+    ProcessCommands.ListNodes.class,
+    ProcessCommands.Stack.class,
+    ProcessCommands.Stats.class,
+    SetLogLevelCommand.class,
+    AgentCommand.Cluster.class,
+    ProcessCommands.Router.class
+})
 public final class AgentCommand {
     private AgentCommand() {}
 

@@ -2,7 +2,6 @@ package io.zitipekko.command.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.Table;
-import java.io.PrintStream;
 
 /**
  * The controllers of a network, with OpenZiti's columns, the number of the newest change that each one has, the

@@ -1,20 +1,18 @@
 package io.zitipekko.command.cluster;
 
-import io.zitipekko.command.ops.ConfigureConsole;
-import io.zitipekko.command.ops.UnwrapCommand;
-
-import io.zitipekko.command.TableOutput;
-import io.zitipekko.command.WithoutLogin;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.command.ops.VerifyCommand;
 import io.zitipekko.command.Subcommands;
+import io.zitipekko.command.TableOutput;
+import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.ops.ConfigureConsole;
+import io.zitipekko.command.ops.UnwrapCommand;
+import io.zitipekko.command.ops.VerifyCommand;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.node.controller.ClusterRecovery;

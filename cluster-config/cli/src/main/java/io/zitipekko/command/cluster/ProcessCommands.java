@@ -1,15 +1,15 @@
 package io.zitipekko.command.cluster;
 
-import io.zitipekko.node.agent.AgentProcess;
 import io.zitipekko.command.AgentTarget;
-import picocli.CommandLine.Command;
-import java.time.Duration;
-import picocli.CommandLine.Mixin;
-import io.zitipekko.node.agent.RouterRequest;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
 import io.zitipekko.command.TerminalText;
+import io.zitipekko.node.agent.AgentProcess;
+import io.zitipekko.node.agent.RouterRequest;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code agent list|stack|stats|router}. They work with OpenZiti's nodes, too. */
 final class ProcessCommands {
@@ -28,8 +28,13 @@ final class ProcessCommands {
         public void run() {
             Table table = new Table("PID", "EXECUTABLE", "TYPE", "ID", "VERSION", "SOCKET");
             for (AgentProcess node : AgentProcess.all(Duration.ofSeconds(5))) {
-                table.add(Long.toString(node.pid()), node.program(), node.info().type(), node.info().id(),
-                        node.info().version(), node.socket().toString());
+                table.add(
+                        Long.toString(node.pid()),
+                        node.program(),
+                        node.info().type(),
+                        node.info().id(),
+                        node.info().version(),
+                        node.socket().toString());
             }
             output.print(table);
         }
@@ -92,7 +97,9 @@ final class ProcessCommands {
         }
     }
 
-    @Command(name = "quiesce", description = "Give the router's terminators new circuits only if no others are available.")
+    @Command(
+            name = "quiesce",
+            description = "Give the router's terminators new circuits only if no others are available.")
     static final class Quiesce extends ToRouter {
         Quiesce() {
             super(RouterRequest.QUIESCE);
@@ -106,7 +113,9 @@ final class ProcessCommands {
         }
     }
 
-    @Command(name = "decommission", description = "Delete the router from the network, and stop it. This cannot be undone.")
+    @Command(
+            name = "decommission",
+            description = "Delete the router from the network, and stop it. This cannot be undone.")
     static final class Decommission extends ToRouter {
         Decommission() {
             super(RouterRequest.DECOMMISSION);

@@ -1,12 +1,11 @@
 package io.zitipekko.command.create;
 
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Subcommands;
+import io.zitipekko.command.TokenFile;
+import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.edge.CreateCommand;
 import io.zitipekko.command.fabric.FabricCreation;
-import io.zitipekko.command.Subcommands;
-import io.zitipekko.command.WithoutLogin;
-
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.TokenFile;
 import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.address.TransportAddress;
@@ -14,10 +13,13 @@ import io.zitipekko.transport.identity.pem.WholeFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * {@code create}: the entities of {@code edge create} and {@code fabric create}, and config files of nodes. Such a file is the smallest that works;
@@ -60,7 +62,7 @@ public final class CreateFileCommand {
         }
     }
 
-    private static TransportAddress address(String option, String text) {
+    static TransportAddress address(String option, String text) {
         try {
             return TransportAddress.parse("tls:" + text.strip());
         } catch (IllegalArgumentException e) {
@@ -113,10 +115,17 @@ public final class CreateFileCommand {
     }
 
     @Command(name = "router", description = "Generate a router config file. Next, run 'router enroll'.")
+    @Subcommands({RouterKinds.Edge.class, RouterKinds.Fabric.class})
     @WithoutLogin
     static final class Router implements Runnable {
-        @Parameters(paramLabel = "NAME", description = "Folder for the router's certificates, usually its name.")
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "NAME",
+                description = "Folder for the router's certificates, usually its name. Required.")
         String name = "";
+
+        @Spec
+        CommandSpec spec = CommandSpec.create();
 
         @Option(
                 names = "--address",
@@ -141,6 +150,9 @@ public final class CreateFileCommand {
 
         @Override
         public void run() {
+            if (name.isEmpty()) {
+                throw new CommandLine.ParameterException(spec.commandLine(), "a router needs a NAME");
+            }
             output.write(MinimalConfigs.router(
                     name, address("--address", address), address("--controller", controller), tunneler));
         }

@@ -120,7 +120,8 @@ public final class CredentialOptions {
     /** The network's CAs do not sign the provider's certificate. The controller verifies it in the same way. */
     static ExternalProvider provider(JsonNode signer) {
         return ExternalProvider.of(
-                signer, new ProviderCalls(new HttpsCalls(SystemRoots.tls(SystemRoots.trust()), TIMEOUT, LARGEST_ANSWER)));
+                signer,
+                new ProviderCalls(new HttpsCalls(SystemRoots.tls(SystemRoots.trust()), TIMEOUT, LARGEST_ANSWER)));
     }
 
     static JsonNode chosen(JsonNode signers, String wanted) {

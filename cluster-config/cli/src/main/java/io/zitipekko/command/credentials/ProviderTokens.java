@@ -1,13 +1,12 @@
 package io.zitipekko.command.credentials;
 
-import com.nimbusds.jwt.JWTParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
+import com.nimbusds.jwt.JWTParser;
 import java.net.URI;
-
 import java.text.ParseException;
+import java.util.List;
+import java.util.Optional;
 
 /** All tokens of one browser login at the identity provider of a signer, for an administrator who sets that signer up. */
 public final class ProviderTokens {
@@ -30,7 +29,8 @@ public final class ProviderTokens {
         ObjectNode signer = CredentialOptions.chosen(signers, name).deepCopy();
         scopes.forEach(signer.withArrayProperty("scopes")::add);
         return new ProviderTokens(
-                CredentialOptions.provider(signer), redirect.map(BrowserLogin::new).orElseGet(BrowserLogin::new));
+                CredentialOptions.provider(signer),
+                redirect.map(BrowserLogin::new).orElseGet(BrowserLogin::new));
     }
 
     /** @param member such as {@code id_token}. The result is empty if the provider sent none */

@@ -1,12 +1,11 @@
 package io.zitipekko.command.edge;
 
-import io.zitipekko.command.TerminalText;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import java.util.Map;
@@ -72,6 +71,8 @@ public abstract class Change implements Runnable {
     /** Tells the user about the change. */
     protected void report(JsonNode answer, String collection) {
         System.out.println(
-                json.isRequested() ? answer.toPrettyString() : "changed " + Creation.one(collection) + " " + TerminalText.line(entity));
+                json.isRequested()
+                        ? answer.toPrettyString()
+                        : "changed " + Creation.one(collection) + " " + TerminalText.line(entity));
     }
 }

@@ -1,12 +1,12 @@
 package io.zitipekko.command.edge;
 
-import picocli.CommandLine.Command;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.JsonOutput;
-import picocli.CommandLine.Mixin;
+import io.zitipekko.command.Table;
 import io.zitipekko.command.edge.login.SavedLogin;
 import java.util.stream.Stream;
-import io.zitipekko.command.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code edge version}. */
 @Command(name = "version", description = "Print the version of the controller.")

@@ -1,9 +1,5 @@
 package io.zitipekko.command.edge;
 
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JwtOutput;
@@ -18,10 +14,13 @@ import io.zitipekko.command.edge.access.RevocationCommands;
 import io.zitipekko.command.edge.access.SignerCommands;
 import io.zitipekko.management.ManagementClient;
 import java.nio.file.Path;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code edge create KIND …}. Each kind has its own class, with the options of OpenZiti's command line. */
 @Command(name = "create", description = "Create an entity.")
@@ -135,7 +134,11 @@ public final class CreateCommand {
         @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "Name of the new config. Required.")
         String name = "";
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "TYPE", description = "Config type, e.g. intercept.v1. Required.")
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "TYPE",
+                description = "Config type, e.g. intercept.v1. Required.")
         String type = "";
 
         @Parameters(index = "2", arity = "0..1", paramLabel = "JSON", description = "Config data.")

@@ -1,22 +1,21 @@
 package io.zitipekko.command.edge;
 
-import io.zitipekko.command.Progress;
-
-import picocli.CommandLine.Command;
-import io.zitipekko.command.CommandFailure;
-import picocli.CommandLine.Model.CommandSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.zitipekko.command.JsonOutput;
-import io.zitipekko.management.ManagementClient;
-import picocli.CommandLine.Mixin;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import io.zitipekko.command.edge.login.SavedLogin;
-import picocli.CommandLine.Spec;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Progress;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code edge db …} and {@code fabric db …}. Each uses its own API, because a listener may serve only one. */
 @Command(name = "db", description = "Snapshot the controller's data, or check its integrity.")
@@ -53,7 +52,8 @@ public final class DbCommand {
         public void run() {
             ManagementClient client = path.isEmpty() ? client() : client().inFabric();
             ObjectNode body = JsonNodeFactory.instance.objectNode().put("path", path);
-            JsonNode answer = Progress.during("writing a snapshot", () -> client.call("POST", "database/snapshot", body));
+            JsonNode answer =
+                    Progress.during("writing a snapshot", () -> client.call("POST", "database/snapshot", body));
             print(answer, answer.at("/data/path").asText("the controller wrote a snapshot beside its data"));
         }
     }
@@ -71,7 +71,8 @@ public final class DbCommand {
                     fix
                             ? client().call("POST", "database/fix-data-integrity", null)
                             : client().withoutEffect().call("POST", "database/check-data-integrity", null),
-                    "integrity check started: 'db check-integrity-status' shows the result");
+                    "integrity check started: '" + spec.parent().qualifiedName()
+                            + " check-integrity-status' shows the result");
         }
     }
 
@@ -87,12 +88,15 @@ public final class DbCommand {
             int left = 0;
             for (JsonNode finding : check.path("results")) {
                 boolean fixed = finding.path("fixed").asBoolean();
-                text.append(fixed ? "fixed: " : "ERROR ").append(finding.path("description").asText()).append('\n');
+                text.append(fixed ? "fixed: " : "ERROR ")
+                        .append(finding.path("description").asText())
+                        .append('\n');
                 left += fixed ? 0 : 1;
             }
             print(answer, text + state(check, left));
             if (!check.path("error").asText("").isEmpty()) {
-                throw new CommandFailure("the integrity check failed: " + check.path("error").asText());
+                throw new CommandFailure(
+                        "the integrity check failed: " + check.path("error").asText());
             }
             if (left > 0) {
                 throw new CommandFailure("the controller's data has errors");

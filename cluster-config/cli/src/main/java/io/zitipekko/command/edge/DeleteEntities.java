@@ -1,25 +1,24 @@
 package io.zitipekko.command.edge;
 
-import io.zitipekko.command.Progress;
-
-import java.util.ArrayList;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import picocli.CommandLine.Command;
-import io.zitipekko.command.CommandFailure;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.zitipekko.command.JsonOutput;
-import java.util.List;
-import io.zitipekko.management.ManagementClient;
-import picocli.CommandLine.Mixin;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import picocli.CommandLine.Parameters;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Progress;
+import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
-import io.zitipekko.command.TerminalText;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code delete}, {@code edge delete} and {@code fabric delete}. */
 public abstract class DeleteEntities implements Runnable {

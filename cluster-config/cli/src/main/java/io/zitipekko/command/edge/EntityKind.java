@@ -1,13 +1,12 @@
 package io.zitipekko.command.edge;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.management.ManagementClient;
 import java.util.Iterator;
 import java.util.List;
-import io.zitipekko.management.ManagementClient;
-import java.util.Set;
-
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A kind of entity, as the APIs name it.
@@ -16,10 +15,11 @@ import java.util.Map;
  */
 public record EntityKind(String collection, boolean fabric) {
     /** The kinds that the help names. */
-    public static final String LISTED = "api-sessions, auth-policies, authenticators, cas, circuits, config-types, configs, controllers,"
-            + " edge-router-policies, edge-routers, enrollments, ext-jwt-signers, identities, links, posture-checks,"
-            + " revocations, service-edge-router-policies, service-policies, services, sessions, summary,"
-            + " terminators, transit-routers";
+    public static final String LISTED =
+            "api-sessions, auth-policies, authenticators, cas, circuits, config-types, configs, controllers,"
+                    + " edge-router-policies, edge-routers, enrollments, ext-jwt-signers, identities, links, posture-checks,"
+                    + " revocations, service-edge-router-policies, service-policies, services, sessions, summary,"
+                    + " terminators, transit-routers";
 
     private static final Map<String, String> SHORT = Map.of(
             "er", "edge-routers",

@@ -1,8 +1,8 @@
 package io.zitipekko.command.edge;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.DurationOption;
 import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import picocli.CommandLine.Option;
 
 /** The options that a service has in both APIs, for create and update. */
@@ -24,7 +24,9 @@ public final class RoutingFields {
     /** Adds the options that the user gave. */
     public Given addTo(ObjectNode body) {
         if (maxIdleTime != null) {
-            body.put("maxIdleTimeMillis", DurationOption.read("--max-idle-time", maxIdleTime).toMillis());
+            body.put(
+                    "maxIdleTimeMillis",
+                    DurationOption.read("--max-idle-time", maxIdleTime).toMillis());
         }
         return new Given(body).put("terminatorStrategy", strategy);
     }

@@ -1,7 +1,6 @@
 package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.command.DurationOption;
 import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.SwitchOption;
 import io.zitipekko.management.ManagementClient;
@@ -47,8 +46,6 @@ public final class ServiceFields {
                                     .map(name -> client.resolve("configs", name.strip()))
                                     .toList());
         }
-        return routing.addTo(body)
-                .put("roleAttributes", attributes.given())
-                .body();
+        return routing.addTo(body).put("roleAttributes", attributes.given()).body();
     }
 }

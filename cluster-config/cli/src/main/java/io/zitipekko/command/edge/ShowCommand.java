@@ -1,14 +1,14 @@
 package io.zitipekko.command.edge;
 
-import picocli.CommandLine.Command;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.management.ManagementClient;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
-import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** {@code edge show config|config-type}. */
 @Command(name = "show", description = "Print the data of a config, or the schema of a config type.")

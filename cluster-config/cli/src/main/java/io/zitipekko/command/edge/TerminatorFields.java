@@ -6,7 +6,10 @@ import picocli.CommandLine.Option;
 
 /** The options of a terminator, for create and update. */
 public final class TerminatorFields {
-    @Option(names = "--binding", description = "Xgress binding that dials the server: transport, or edge_transport for a service with end-to-end encryption (default: transport under 'edge', otherwise edge_transport).")
+    @Option(
+            names = "--binding",
+            description =
+                    "Xgress binding that dials the server: transport, or edge_transport for a service with end-to-end encryption (default: transport under 'edge', otherwise edge_transport).")
     @Nullable
     String binding;
 

@@ -1,27 +1,29 @@
 package io.zitipekko.command.fabric;
 
-import picocli.CommandLine.Command;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.edge.Given;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
-import io.zitipekko.management.ManagementClient;
-import picocli.CommandLine.Mixin;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
+import io.zitipekko.command.Subcommands;
+import io.zitipekko.command.edge.Change;
+import io.zitipekko.command.edge.Given;
 import io.zitipekko.command.edge.RoutingFields;
 import io.zitipekko.command.edge.login.SavedLogin;
-import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.update.UpdateTerminator;
-
-import io.zitipekko.command.edge.Change;
+import io.zitipekko.management.ManagementClient;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code fabric update …}. */
 @Command(name = "update", description = "Update a link, a router, a service or a terminator in the fabric.")
 @Subcommands({
-    FabricChange.Link.class, FabricChange.Router.class, FabricChange.Service.class, FabricChange.Terminator.class
+    FabricChange.Link.class,
+    FabricChange.Router.class,
+    FabricChange.Service.class,
+    FabricChange.Terminator.class
 })
 public final class FabricChange {
     private FabricChange() {}
@@ -39,7 +41,10 @@ public final class FabricChange {
         @Nullable
         Boolean down;
 
-        @Option(names = "--static-cost", paramLabel = "COST", description = "Cost of the link, in addition to its latency.")
+        @Option(
+                names = "--static-cost",
+                paramLabel = "COST",
+                description = "Cost of the link, in addition to its latency.")
         @Nullable
         Integer cost;
 
@@ -72,7 +77,12 @@ public final class FabricChange {
         @Override
         public void run() {
             ManagementClient client = client().inFabric();
-            change(client, "routers", fields.addTo(JSON.createObjectNode(), client).put("fingerprint", fingerprint).body());
+            change(
+                    client,
+                    "routers",
+                    fields.addTo(JSON.createObjectNode(), client)
+                            .put("fingerprint", fingerprint)
+                            .body());
         }
     }
 
@@ -83,7 +93,10 @@ public final class FabricChange {
 
         @Override
         public void run() {
-            change(client().inFabric(), "services", fields.addTo(JSON.createObjectNode()).body());
+            change(
+                    client().inFabric(),
+                    "services",
+                    fields.addTo(JSON.createObjectNode()).body());
         }
     }
 

@@ -1,25 +1,25 @@
 package io.zitipekko.command.fabric;
 
-import io.zitipekko.transport.identity.CertificateNames;
-import picocli.CommandLine.Command;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.CreateCommand;
 import io.zitipekko.command.edge.Creation;
-import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.identity.Fingerprint;
-import java.io.IOException;
-import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.command.edge.RoutingFields;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.transport.identity.CertificateNames;
+import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.nio.file.Path;
-import io.zitipekko.transport.identity.pem.Pem;
-import io.zitipekko.command.edge.RoutingFields;
-import io.zitipekko.transport.text.SavedText;
-import io.zitipekko.command.Subcommands;
-import java.security.cert.X509Certificate;
 
 /** {@code fabric create …}. The management API does not show such a service, so no policy can select it. */
 @Command(name = "create", description = "Create a router, a service or a terminator in the fabric.")
@@ -36,9 +36,13 @@ public final class FabricCreation {
         }
     }
 
-    @Command(name = "router", description = "Create a router that has its certificate already, and needs no enrollment.")
+    @Command(
+            name = "router",
+            description = "Create a router that has its certificate already, and needs no enrollment.")
     public static final class Router extends InFabric {
-        @Parameters(paramLabel = "CERT", description = "The router's client certificate (PEM). Its common name is the id.")
+        @Parameters(
+                paramLabel = "CERT",
+                description = "The router's client certificate (PEM). Its common name is the id.")
         Path file = Path.of("");
 
         @Option(names = "--name", description = "Name of the router (default: its id).")
@@ -79,11 +83,16 @@ public final class FabricCreation {
 
         @Override
         public void run() {
-            create("services", fields.addTo(JSON.createObjectNode().put("name", named.name)).body());
+            create(
+                    "services",
+                    fields.addTo(JSON.createObjectNode().put("name", named.name))
+                            .body());
         }
     }
 
-    @Command(name = "terminator", description = "Create a terminator, which connects a service to a server through a router.")
+    @Command(
+            name = "terminator",
+            description = "Create a terminator, which connects a service to a server through a router.")
     public static final class Terminator extends CreateCommand.Terminator {
         @Override
         protected ManagementClient client() {

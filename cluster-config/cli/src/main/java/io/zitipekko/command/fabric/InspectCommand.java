@@ -1,36 +1,34 @@
 package io.zitipekko.command.fabric;
 
-import io.zitipekko.command.Progress;
-
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import io.zitipekko.command.CommandFailure;
-import java.util.Iterator;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.zitipekko.command.JsonOutput;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import java.util.List;
-import io.zitipekko.management.ManagementClient;
-import picocli.CommandLine.Mixin;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Progress;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.pki.PkiFolder;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.StreamSupport;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.nio.file.Path;
-import io.zitipekko.pki.PkiFolder;
-import io.zitipekko.command.edge.login.SavedLogin;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
-import io.zitipekko.command.TerminalText;
-import org.yaml.snakeyaml.Yaml;
-
-import org.yaml.snakeyaml.DumperOptions;
 
 /** {@code fabric inspect}. OpenZiti has a subcommand for each well-known value; here the first word tells which form the user means. */
 @Command(
         name = "inspect",
-        description = "Ask controllers and routers for their internal state. Exits with 1 if one fails, or none has the value.",
+        description =
+                "Ask controllers and routers for their internal state. Exits with 1 if one fails, or none has the value.",
         customSynopsis = {
             "${COMMAND-FULL-NAME} [OPTIONS] VALUE [NODES]",
             "   or: ${COMMAND-FULL-NAME} [OPTIONS] circuit ID [NODES]",
@@ -63,7 +61,9 @@ public final class InspectCommand implements Callable<Integer> {
     @Option(names = "--format", paramLabel = "yaml|json", description = "Format of the values (default: yaml).")
     String format = "yaml";
 
-    @Option(names = {"-f", "--file"}, description = "Write each value to a file NODE.VALUE in the current folder.")
+    @Option(
+            names = {"-f", "--file"},
+            description = "Write each value to a file NODE.VALUE in the current folder.")
     boolean toFiles;
 
     @Option(names = "--include-stacks", description = "With 'circuit': also the stacks of OpenZiti's routers.")
@@ -89,8 +89,9 @@ public final class InspectCommand implements Callable<Integer> {
             answer.path("errors").forEach(error -> System.err.println("ERROR " + TerminalText.line(error.asText())));
         }
         if (answer.path("values").isEmpty() && answer.path("errors").isEmpty()) {
-            throw new CommandFailure("no node that matches '" + request.path("appRegex").asText() + "' has the value "
-                    + request.path("requestedValues") + ": see --help for the values");
+            throw new CommandFailure(
+                    "no node that matches '" + request.path("appRegex").asText() + "' has the value "
+                            + request.path("requestedValues") + ": see --help for the values");
         }
         return answer.path("errors").isEmpty() ? 0 : 1;
     }
@@ -100,13 +101,16 @@ public final class InspectCommand implements Callable<Integer> {
         int count = words.size();
         if (first.equals("circuit")) {
             require(count == 2 || count == 3, "circuit ID [NODES]");
-            return request(count == 3 ? words.get(2) : ".*", List.of((stacks ? "circuitAndStacks:" : "circuit:") + words.get(1)));
+            return request(
+                    count == 3 ? words.get(2) : ".*",
+                    List.of((stacks ? "circuitAndStacks:" : "circuit:") + words.get(1)));
         }
         if (first.equals("sdk")) {
             require(count == 3, "sdk NODES IDENTITY-ID");
             return request(words.get(1), List.of("sdk-context:" + words.get(2)));
         }
-        if (count == 1 || StreamSupport.stream(new Values().spliterator(), false).anyMatch(first::equals)) {
+        if (count == 1
+                || StreamSupport.stream(new Values().spliterator(), false).anyMatch(first::equals)) {
             require(count <= 2, first + " [NODES]");
             return request(count == 2 ? words.get(1) : ".*", List.of(first));
         }

@@ -1,27 +1,26 @@
 package io.zitipekko.command.fabric;
 
-import java.time.temporal.ChronoUnit;
-import picocli.CommandLine.Command;
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.transport.control.ControlContentType;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
-import io.zitipekko.management.ManagementChannel;
-import io.zitipekko.transport.management.ManagementContentType;
-import io.zitipekko.transport.channel.Message;
-import picocli.CommandLine.Parameters;
-import io.zitipekko.transport.channel.message.Results;
-import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.SwitchOption;
 import io.zitipekko.command.TerminalText;
-
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementChannel;
+import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Results;
+import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.management.ManagementContentType;
 import io.zitipekko.transport.management.proto.ChannelMessage;
 import io.zitipekko.transport.management.proto.StreamTracesRequest;
 import io.zitipekko.transport.management.proto.TogglePipeTracesRequest;
 import io.zitipekko.transport.management.proto.TraceFilterType;
 import io.zitipekko.transport.management.proto.TraceToggleVerbosity;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** {@code fabric stream traces} and {@code fabric stream traces toggle pipe}. */
 @Command(
@@ -53,7 +52,10 @@ final class StreamTraces implements Runnable {
         return StreamTracesRequest.newBuilder()
                 .setEnabledFilter(!types.isEmpty())
                 .setFilterType(except ? TraceFilterType.EXCLUDE : TraceFilterType.INCLUDE)
-                .addAllContentTypes(types.stream().skip(except ? 1 : 0).map(StreamTraces::number).toList())
+                .addAllContentTypes(types.stream()
+                        .skip(except ? 1 : 0)
+                        .map(StreamTraces::number)
+                        .toList())
                 .build();
     }
 
@@ -95,10 +97,18 @@ final class StreamTraces implements Runnable {
         @Parameters(index = "0", paramLabel = "on|off", description = "Whether to trace.")
         String state = "";
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "NODES", description = "Regular expression for node ids (default: all).")
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "NODES",
+                description = "Regular expression for node ids (default: all).")
         String nodes = ".*";
 
-        @Parameters(index = "2", arity = "0..1", paramLabel = "CHANNELS", description = "Regular expression for channels (default: all).")
+        @Parameters(
+                index = "2",
+                arity = "0..1",
+                paramLabel = "CHANNELS",
+                description = "Regular expression for channels (default: all).")
         String channels = ".*";
 
         @Override
@@ -109,8 +119,10 @@ final class StreamTraces implements Runnable {
                     .setAppRegex(nodes)
                     .setPipeRegex(channels)
                     .build();
-            try (ManagementChannel channel = SavedLogin.load().client().requireWritable().channel()) {
-                Message answer = channel.request(ManagementContentType.TOGGLE_PIPE_TRACES_REQUEST, request.toByteArray());
+            try (ManagementChannel channel =
+                    SavedLogin.load().client().requireWritable().channel()) {
+                Message answer =
+                        channel.request(ManagementContentType.TOGGLE_PIPE_TRACES_REQUEST, request.toByteArray());
                 if (!Results.isSuccess(answer)) {
                     throw new CommandFailure("the controller refused: " + answer.bodyText());
                 }

@@ -1,13 +1,11 @@
 package io.zitipekko.command.fabric;
 
-import io.zitipekko.command.Progress;
-
-import io.zitipekko.management.ManagementClient;
-
 import com.google.protobuf.MessageLite;
+import io.zitipekko.command.Progress;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementChannel;
+import io.zitipekko.management.ManagementClient;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.management.ManagementContentType;
 import io.zitipekko.transport.management.proto.ComponentDetails;
@@ -86,7 +84,7 @@ public final class ValidateCommand {
         public Integer call() {
             int errors = 0;
             try (ManagementChannel channel = channel(fixes());
- Progress progress = Progress.of("validating")) {
+                    Progress progress = Progress.of("validating")) {
                 long count = channel.validate(contentType, request());
                 for (long i = 0; i < count; i++) {
                     progress.count(i, count);

@@ -1,9 +1,6 @@
 package io.zitipekko.command.fabric;
 
 import io.zitipekko.command.Progress;
-
-
-import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementChannel;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.management.ManagementContentType;
@@ -54,7 +51,7 @@ final class ValidateTerminators implements Callable<Integer> {
     public Integer call() {
         int errors = 0;
         try (ManagementChannel channel = ValidateCommand.channel(fixInvalid);
- Progress progress = Progress.of("validating terminators")) {
+                Progress progress = Progress.of("validating terminators")) {
             long count = channel.validate(
                     ManagementContentType.VALIDATE_TERMINATORS_REQUEST,
                     ValidateTerminatorsRequest.newBuilder()

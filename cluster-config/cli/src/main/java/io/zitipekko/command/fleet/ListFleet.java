@@ -1,10 +1,9 @@
 package io.zitipekko.command.fleet;
 
-import io.zitipekko.command.TableOutput;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
+import io.zitipekko.command.TableOutput;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import java.util.ArrayList;

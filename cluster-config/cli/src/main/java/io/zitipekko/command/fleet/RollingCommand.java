@@ -1,11 +1,9 @@
 package io.zitipekko.command.fleet;
 
-import io.zitipekko.command.Progress;
-
-
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
 import io.zitipekko.command.Formerly;
+import io.zitipekko.command.Progress;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.fleet.RollingOperation.Kind;

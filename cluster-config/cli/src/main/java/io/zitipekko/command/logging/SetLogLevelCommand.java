@@ -1,15 +1,10 @@
 package io.zitipekko.command.logging;
 
 import io.zitipekko.command.AgentTarget;
-import picocli.CommandLine.Mixin;
-
-import io.zitipekko.command.DurationOption;
 import io.zitipekko.node.agent.AgentProcess;
 import io.zitipekko.node.logging.LogLevel;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code agent set-log-level LEVEL}. */

@@ -1,25 +1,25 @@
 package io.zitipekko.command.ops;
 
-import picocli.CommandLine.Command;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Subcommands;
+import io.zitipekko.command.WithoutLogin;
+import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
-import java.nio.file.Files;
+import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import org.yaml.snakeyaml.error.YAMLException;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.nio.file.Path;
-import io.zitipekko.transport.text.SavedText;
-import io.zitipekko.command.Subcommands;
-import io.zitipekko.transport.identity.pem.WholeFile;
-import io.zitipekko.command.WithoutLogin;
-
-import org.yaml.snakeyaml.error.YAMLException;
 
 /** {@code ops console configure}. */
 @Command(
         name = "configure",
-        description = "Edit a controller's config file, so that it serves OpenZiti's console from a folder. Comments stay.")
+        description =
+                "Edit a controller's config file, so that it serves OpenZiti's console from a folder. Comments stay.")
 @WithoutLogin
 public final class ConfigureConsole implements Runnable {
     private static final int MAX_CONFIG = 4 << 20;
@@ -31,7 +31,11 @@ public final class ConfigureConsole implements Runnable {
     @Parameters(paramLabel = "CONFIG.yml", description = "Controller config file.")
     Path file = Path.of("");
 
-    @Option(names = {"-l", "--location"}, paramLabel = "FOLDER", required = true, description = "Folder with the unpacked console.")
+    @Option(
+            names = {"-l", "--location"},
+            paramLabel = "FOLDER",
+            required = true,
+            description = "Folder with the unpacked console.")
     Path location = Path.of("");
 
     @Option(names = "--name", description = "Web listener that serves it. May be repeated (default: the only one).")
@@ -40,7 +44,9 @@ public final class ConfigureConsole implements Runnable {
     @Option(names = "--all", description = "Serve it at every web listener.")
     boolean all;
 
-    @Option(names = {"-y", "--yes"}, description = "Without --name: same as --all.")
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Without --name: same as --all.")
     boolean yes;
 
     @Option(names = "--path", description = "URL path of the console (default: ${DEFAULT-VALUE}).")
@@ -49,7 +55,9 @@ public final class ConfigureConsole implements Runnable {
     @Option(names = "--index-file", description = "The console's start page (default: ${DEFAULT-VALUE}).")
     String index = "index.html";
 
-    @Option(names = {"-v", "--verbose"}, description = "Print the binding's options.")
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "Print the binding's options.")
     boolean verbose;
 
     @Override
@@ -59,7 +67,8 @@ public final class ConfigureConsole implements Runnable {
         }
         Path folder = location.toAbsolutePath().normalize();
         if (!Files.isReadable(folder.resolve(index))) {
-            throw new CommandFailure("there is no " + index + " in " + folder + ": unpack a release of the console there first");
+            throw new CommandFailure(
+                    "there is no " + index + " in " + folder + ": unpack a release of the console there first");
         }
         ConsoleBinding binding = new ConsoleBinding(path.strip().replaceAll("^/|/$", ""), folder.toString(), index);
         try {

@@ -1,21 +1,20 @@
 package io.zitipekko.command.ops;
 
-import io.zitipekko.command.CommandFailure;
-import java.util.Comparator;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
+import io.zitipekko.command.CommandFailure;
 import java.io.StringReader;
-
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.nodes.CollectionNode;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
-import org.yaml.snakeyaml.nodes.NodeTuple;
 
 /**
  * The entry of a web listener's {@code apis} that serves the console. It is put into the text of the config file at the parser's positions, because
@@ -45,7 +44,8 @@ record ConsoleBinding(String path, String location, String indexFile) {
     String addTo(String config, List<String> names, boolean all) {
         String edited = edit(config, names, all);
         if (!edit(edited, names, all).equals(edited)) {
-            throw new CommandFailure("cannot edit this layout: add '- binding: spa' with 'options: " + options() + "' to 'apis'");
+            throw new CommandFailure(
+                    "cannot edit this layout: add '- binding: spa' with 'options: " + options() + "' to 'apis'");
         }
         return edited;
     }
@@ -57,7 +57,8 @@ record ConsoleBinding(String path, String location, String indexFile) {
             throw new CommandFailure(
                     listeners.isEmpty()
                             ? "the config file has no 'web' listeners: is it a controller's?"
-                            : "choose web listeners with --all, or with --name and one of: " + String.join(", ", known));
+                            : "choose web listeners with --all, or with --name and one of: "
+                                    + String.join(", ", known));
         }
         StringBuilder text = new StringBuilder(config);
         listeners.stream()
@@ -71,7 +72,8 @@ record ConsoleBinding(String path, String location, String indexFile) {
     }
 
     private Edit edit(String config, Node listener) {
-        if (!(value(listener, "apis") instanceof SequenceNode apis) || apis.getValue().isEmpty()) {
+        if (!(value(listener, "apis") instanceof SequenceNode apis)
+                || apis.getValue().isEmpty()) {
             throw new CommandFailure("web listener '" + text(listener, "name") + "' has no 'apis'");
         }
         for (Node api : apis.getValue()) {
@@ -81,7 +83,10 @@ record ConsoleBinding(String path, String location, String indexFile) {
             if (options != null
                     && Set.of("spa", "zac").contains(binding)
                     && path.equals(served.isEmpty() ? binding : served)) {
-                return new Edit(config.offsetByCodePoints(0, options.getStartMark().getIndex()), end(config, options), options());
+                return new Edit(
+                        config.offsetByCodePoints(0, options.getStartMark().getIndex()),
+                        end(config, options),
+                        options());
             }
         }
         int last = end(config, apis.getValue().get(apis.getValue().size() - 1));
@@ -96,7 +101,10 @@ record ConsoleBinding(String path, String location, String indexFile) {
 
     /** The list's own position may be that of its anchor. */
     private static int dashColumn(String config, SequenceNode list) {
-        int dash = config.lastIndexOf('-', config.offsetByCodePoints(0, list.getValue().get(0).getStartMark().getIndex()));
+        int dash = config.lastIndexOf(
+                '-',
+                config.offsetByCodePoints(
+                        0, list.getValue().get(0).getStartMark().getIndex()));
         return dash - config.lastIndexOf('\n', dash) - 1;
     }
 
@@ -106,7 +114,8 @@ record ConsoleBinding(String path, String location, String indexFile) {
             Object last = block.getValue().get(block.getValue().size() - 1);
             Node value = last instanceof NodeTuple entry ? entry.getValueNode() : (Node) last;
             if (value.getStartMark().getIndex() <= node.getStartMark().getIndex()) {
-                throw new CommandFailure("cannot edit an entry of 'apis' that ends with an alias: add the console by hand");
+                throw new CommandFailure(
+                        "cannot edit an entry of 'apis' that ends with an alias: add the console by hand");
             }
             return end(config, value);
         }
@@ -118,7 +127,8 @@ record ConsoleBinding(String path, String location, String indexFile) {
             return null;
         }
         return mapping.getValue().stream()
-                .filter(entry -> entry.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key))
+                .filter(entry -> entry.getKeyNode() instanceof ScalarNode name
+                        && name.getValue().equals(key))
                 .map(NodeTuple::getValueNode)
                 .reduce((first, later) -> later)
                 .orElse(null);

@@ -1,18 +1,18 @@
 package io.zitipekko.command.ops;
 
-import java.util.ArrayDeque;
-import io.zitipekko.command.CommandFailure;
-import java.util.Deque;
-import io.zitipekko.sdk.enroll.Enrollment;
-import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.command.edge.Given;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
-import java.util.function.Supplier;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.enroll.Enrollment;
+import io.zitipekko.transport.text.Explanation;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** Entities that are deleted when the command ends, also by Ctrl-C. */
 final class TemporaryEntities implements AutoCloseable {
@@ -33,25 +33,37 @@ final class TemporaryEntities implements AutoCloseable {
 
     synchronized void deleteNamed(String collection, String... names) {
         for (String name : names) {
-            login.get().find(collection, "name:" + name).ifPresent(id -> login.get().deleteIfPresent(collection, id));
+            login.get().find(collection, "name:" + name).ifPresent(id -> login.get()
+                    .deleteIfPresent(collection, id));
         }
     }
 
     /** Its name is also its role attribute. */
     void service(String name) {
-        create("services", named(name).put("encryptionRequired", true).put("roleAttributes", List.of(name)) );
+        create("services", named(name).put("encryptionRequired", true).put("roleAttributes", List.of(name)));
     }
 
     void policy(String name, String type, String identities, String services) {
-        create("service-policies", named(name).put("type", type).put("semantic", "AllOf")
-                .put("identityRoles", List.of("#" + identities)).put("serviceRoles", List.of("#" + services)));
+        create(
+                "service-policies",
+                named(name)
+                        .put("type", type)
+                        .put("semantic", "AllOf")
+                        .put("identityRoles", List.of("#" + identities))
+                        .put("serviceRoles", List.of("#" + services)));
     }
 
     /** Creates and enrolls an identity. */
     synchronized ZitiIdentityFile identity(String name, String attribute) {
-        String id = create("identities", named(name).put("type", "Default").put("isAdmin", false)
-                .put("enrollment.ott", true).put("roleAttributes", List.of(attribute)));
-        return Enrollment.withOneTimeToken(login.get().get("identities/" + id).at("/enrollment/ott/jwt").asText());
+        String id = create(
+                "identities",
+                named(name)
+                        .put("type", "Default")
+                        .put("isAdmin", false)
+                        .put("enrollment.ott", true)
+                        .put("roleAttributes", List.of(attribute)));
+        return Enrollment.withOneTimeToken(
+                login.get().get("identities/" + id).at("/enrollment/ott/jwt").asText());
     }
 
     private static Given named(String name) {
@@ -78,7 +90,8 @@ final class TemporaryEntities implements AutoCloseable {
             try {
                 login.get().deleteIfPresent(one.collection(), one.id());
             } catch (ManagementException | CommandFailure e) {
-                System.err.println("'" + one.name() + "' could not be deleted: " + TerminalText.line(Explanation.of(e)));
+                System.err.println(
+                        "'" + one.name() + "' could not be deleted: " + TerminalText.line(Explanation.of(e)));
             }
         }
     }

@@ -1,27 +1,26 @@
 package io.zitipekko.command.ops;
 
-import java.util.ArrayList;
-import org.apache.pekko.util.ByteString;
 import io.zitipekko.command.CommandFailure;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import org.apache.pekko.Done;
-import java.time.Duration;
 import io.zitipekko.command.run.Foreground;
-import java.util.List;
 import io.zitipekko.node.LocalSystem;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
-
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Framing;
 import org.apache.pekko.stream.javadsl.FramingTruncation;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 
 /** Both ends of the connection of {@code ops verify traffic}, in an actor system of their own. Blocks. */
 final class TestTraffic implements AutoCloseable {
@@ -62,12 +61,14 @@ final class TestTraffic implements AutoCloseable {
                 .completionTimeout(PATIENCE)
                 .runWith(Sink.head(), system));
         if (!reply.equals(REPLY + LINE)) {
-            throw new CommandFailure("the reply of " + service + " was '" + reply + "' (expected: '" + REPLY + LINE + "')");
+            throw new CommandFailure(
+                    "the reply of " + service + " was '" + reply + "' (expected: '" + REPLY + LINE + "')");
         }
     }
 
     private static Flow<ByteString, String, ?> lines() {
-        return Framing.delimiter(ByteString.fromString("\n"), 1024, FramingTruncation.DISALLOW).map(ByteString::utf8String);
+        return Framing.delimiter(ByteString.fromString("\n"), 1024, FramingTruncation.DISALLOW)
+                .map(ByteString::utf8String);
     }
 
     private ZitiContext connect(ZitiIdentityFile identity) {

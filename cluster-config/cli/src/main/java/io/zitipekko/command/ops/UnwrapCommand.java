@@ -1,19 +1,19 @@
 package io.zitipekko.command.ops;
 
-import picocli.CommandLine.Command;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.WithoutLogin;
+import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.nio.file.Path;
-import io.zitipekko.pki.PkiFolder;
-import io.zitipekko.transport.identity.pem.WholeFile;
-import io.zitipekko.command.WithoutLogin;
-import io.zitipekko.sdk.ZitiIdentityFile;
 
 /** {@code ops unwrap}. */
 @Command(name = "unwrap", description = "Write the certificate, key and CAs of an identity file to PEM files.")
@@ -52,9 +52,14 @@ public final class UnwrapCommand implements Runnable {
                 new Part("CAs", identity.ca(), orBeside(ca, ".ca"), "rw-r--r--"));
         for (Part part : parts) {
             if (Files.exists(part.file()) && !WholeFile.isDevice(part.file())) {
-                throw new CommandFailure(part.file() + " already exists: delete it, or choose another file for the " + part.name());
+                throw new CommandFailure(
+                        part.file() + " already exists: delete it, or choose another file for the " + part.name());
             }
-            if (!WholeFile.isDevice(part.file()) && parts.stream().filter(other -> other.file().equals(part.file())).count() > 1) {
+            if (!WholeFile.isDevice(part.file())
+                    && parts.stream()
+                                    .filter(other -> other.file().equals(part.file()))
+                                    .count()
+                            > 1) {
                 throw new CommandFailure(part.file() + " is named twice: each part needs its own file");
             }
         }
@@ -64,7 +69,8 @@ public final class UnwrapCommand implements Runnable {
                 PkiFolder.write(part.file(), value.substring(PEM.length()), part.permissions());
                 System.err.println(part.name() + " written to " + part.file());
             } else {
-                System.err.println(part.name() + " skipped: " + file + (value == null ? " has none" : " only refers to another file or device"));
+                System.err.println(part.name() + " skipped: " + file
+                        + (value == null ? " has none" : " only refers to another file or device"));
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.zitipekko.command.ops;
 
-import picocli.CommandLine.Command;
 import io.zitipekko.command.Subcommands;
+import picocli.CommandLine.Command;
 
 /** {@code ops verify …}. */
 @Command(name = "verify", description = "Check that a network works. Exits with 1 if it does not.")

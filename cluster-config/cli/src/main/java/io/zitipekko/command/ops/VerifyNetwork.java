@@ -1,28 +1,28 @@
 package io.zitipekko.command.ops;
 
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
+import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Progress;
+import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
-import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.config.RouterConfigReader;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.zitipekko.command.Progress;
-import io.zitipekko.config.RouterConfigReader;
-import io.zitipekko.actors.router.RouterSettings;
 import java.net.Socket;
-import io.zitipekko.transport.address.TransportAddress;
 import java.net.UnknownHostException;
-import io.zitipekko.command.WithoutLogin;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code ops verify network}. */
 @Command(
@@ -32,11 +32,17 @@ import io.zitipekko.command.WithoutLogin;
 final class VerifyNetwork implements Callable<Integer> {
     private static final int CONNECT_MILLIS = 3000;
 
-    @Option(names = {"-c", "--controller-config-file"}, paramLabel = "FILE", description = "Controller config file.")
+    @Option(
+            names = {"-c", "--controller-config-file"},
+            paramLabel = "FILE",
+            description = "Controller config file.")
     @Nullable
     Path controller;
 
-    @Option(names = {"-r", "--router-config-file"}, paramLabel = "FILE", description = "Config file of an enrolled router.")
+    @Option(
+            names = {"-r", "--router-config-file"},
+            paramLabel = "FILE",
+            description = "Config file of an enrolled router.")
     @Nullable
     Path router;
 
@@ -70,7 +76,8 @@ final class VerifyNetwork implements Callable<Integer> {
                 progress.step("connecting to " + check.address().hostAndPort());
                 Optional<String> fault = fault(check.address());
                 failed += fault.isPresent() ? 1 : 0;
-                progress.println((fault.isPresent() ? "ERROR " : "OK    ") + check.key() + " " + check.address().hostAndPort()
+                progress.println((fault.isPresent() ? "ERROR " : "OK    ") + check.key() + " "
+                        + check.address().hostAndPort()
                         + fault.map(why -> " cannot be reached: " + why).orElse("")
                         + (check.listening() == check.address().port()
                                 ? ""
@@ -84,15 +91,24 @@ final class VerifyNetwork implements Callable<Integer> {
     private static void addChecks(ControllerConfig config, List<Check> checks) {
         ControllerSettings.Control control = config.settings().control();
         checks.add(new Check("controller: ctrl.options.advertiseAddress", control.advertise(), control.bindPort()));
-        config.web().forEach(server -> server.bindPoints().forEach(point -> checks.add(new Check(
-                "controller: web '" + server.name() + "'", TransportAddress.parse("tls:" + point.address()), point.bindPort()))));
+        config.web().forEach(server -> server.bindPoints()
+                .forEach(point -> checks.add(new Check(
+                        "controller: web '" + server.name() + "'",
+                        TransportAddress.parse("tls:" + point.address()),
+                        point.bindPort()))));
     }
 
     private static void addChecks(RouterSettings config, List<Check> checks) {
-        config.controllers().endpoints().forEach(each -> checks.add(new Check("router: ctrl.endpoint", each, each.port())));
-        config.link().listeners().forEach(each -> checks.add(new Check("router: link listener", each.advertise(), each.bind().port())));
-        config.edge().ifPresent(edge -> edge.listeners().forEach(
-                each -> checks.add(new Check("router: edge listener", each.advertise(), each.bind().port()))));
+        config.controllers()
+                .endpoints()
+                .forEach(each -> checks.add(new Check("router: ctrl.endpoint", each, each.port())));
+        config.link()
+                .listeners()
+                .forEach(each -> checks.add(new Check(
+                        "router: link listener", each.advertise(), each.bind().port())));
+        config.edge().ifPresent(edge -> edge.listeners()
+                .forEach(each -> checks.add(new Check(
+                        "router: edge listener", each.advertise(), each.bind().port()))));
     }
 
     /** Clients try each address of a name, so one is enough. */

@@ -1,21 +1,21 @@
 package io.zitipekko.command.ops;
 
-import picocli.CommandLine.Command;
-import io.zitipekko.command.CommandFailure;
-import java.util.concurrent.CompletableFuture;
-import io.zitipekko.sdk.auth.Credentials;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.credentials.ProviderTokens;
 import io.zitipekko.command.edge.login.LoginFlags;
 import io.zitipekko.management.ManagementClient;
-import picocli.CommandLine.Mixin;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import picocli.CommandLine.Parameters;
-import io.zitipekko.command.credentials.ProviderTokens;
-import io.zitipekko.command.TerminalText;
+import io.zitipekko.sdk.auth.Credentials;
 import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code ops verify ext-jwt-signer oidc}. */
 @Command(
@@ -25,16 +25,26 @@ final class VerifySigner implements Runnable {
     @Parameters(paramLabel = "SIGNER", description = "Name or id of the external JWT signer.")
     String signer = "";
 
-    @Option(names = "--controller-url", paramLabel = "URL", description = "Controller API address (default: that of the saved login).")
+    @Option(
+            names = "--controller-url",
+            paramLabel = "URL",
+            description = "Controller API address (default: that of the saved login).")
     String url = "";
 
     @Option(names = "--authenticate", description = "Also log in at the controller with the token.")
     boolean authenticate;
 
-    @Option(names = {"-a", "--additional-scopes"}, split = ",", paramLabel = "SCOPE", description = "Scopes to request besides the signer's own.")
+    @Option(
+            names = {"-a", "--additional-scopes"},
+            split = ",",
+            paramLabel = "SCOPE",
+            description = "Scopes to request besides the signer's own.")
     List<String> scopes = List.of();
 
-    @Option(names = {"-r", "--redirect-url"}, paramLabel = "URL", description = "Where the provider sends the browser (default: http://localhost:20314/auth/callback).")
+    @Option(
+            names = {"-r", "--redirect-url"},
+            paramLabel = "URL",
+            description = "Where the provider sends the browser (default: http://localhost:20314/auth/callback).")
     @Nullable
     String redirect;
 
@@ -57,14 +67,15 @@ final class VerifySigner implements Runnable {
         }
         LoginFlags.Site site = flags.site(url);
         JsonNode signers = new ManagementClient(site.url(), List.of(), site.tls()).signers();
-        ProviderTokens tokens =
-                ProviderTokens.byBrowser(signers, signer, scopes, Optional.ofNullable(redirect).map(URI::create));
+        ProviderTokens tokens = ProviderTokens.byBrowser(
+                signers, signer, scopes, Optional.ofNullable(redirect).map(URI::create));
         print(tokens, "ID token", "id_token", idToken);
         print(tokens, "access token", "access_token", accessToken);
         print(tokens, "refresh token", "refresh_token", refreshToken);
         String token = tokens.forController();
         if (!authenticate) {
-            System.out.println("the token has the signer's type and audience; --authenticate also tries it at the controller");
+            System.out.println(
+                    "the token has the signer's type and audience; --authenticate also tries it at the controller");
             return;
         }
         LoginFlags.Session session =

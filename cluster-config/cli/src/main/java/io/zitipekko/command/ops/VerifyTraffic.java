@@ -1,35 +1,46 @@
 package io.zitipekko.command.ops;
 
-import picocli.CommandLine.Command;
 import io.zitipekko.command.CommandFailure;
-import java.util.concurrent.CompletionStage;
-import io.zitipekko.command.run.Foreground;
-import java.time.Instant;
-import io.zitipekko.command.edge.login.LoginFlags;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import io.zitipekko.command.Progress;
+import io.zitipekko.command.edge.login.LoginFlags;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
-import java.util.Set;
+import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code ops verify traffic}. Names, role attributes and the test line are OpenZiti's, so either side can be its {@code ziti} program. */
 @Command(
         name = "traffic",
         description = "Send a line through a temporary service, and check the reply. Deletes its entities afterwards.",
-        footer = {"", "It uses the saved login, unless the options give credentials. The network's own router policies must cover the new identities and the service."})
+        footer = {
+            "",
+            "It uses the saved login, unless the options give credentials. The network's own router policies must cover the new identities and the service."
+        })
 final class VerifyTraffic implements Runnable {
-    @Option(names = {"-m", "--mode"}, paramLabel = "both|server|client", description = "To test between two machines, run 'server' on one and 'client' on the other (default: both).")
+    @Option(
+            names = {"-m", "--mode"},
+            paramLabel = "both|server|client",
+            description =
+                    "To test between two machines, run 'server' on one and 'client' on the other (default: both).")
     String mode = "both";
 
-    @Option(names = {"-x", "--prefix"}, description = "Start of the entities' names. Server and client need the same one (default: the time).")
+    @Option(
+            names = {"-x", "--prefix"},
+            description = "Start of the entities' names. Server and client need the same one (default: the time).")
     String prefix = "";
 
     @Option(names = "--cleanup", description = "First delete what an interrupted run with this prefix has left.")
     boolean cleanup;
 
-    @Option(names = "--allow-multiple-servers", description = "Host the service beside another server with this prefix.")
+    @Option(
+            names = "--allow-multiple-servers",
+            description = "Host the service beside another server with this prefix.")
     boolean several;
 
     @Option(names = "--controller-url", paramLabel = "URL", description = "Controller to log in to, with credentials.")
@@ -86,7 +97,8 @@ final class VerifyTraffic implements Runnable {
                     return;
                 }
             } else if (!entities.exists("services", service)) {
-                throw new CommandFailure("there is no service '" + service + "': start '--mode server' with this prefix first");
+                throw new CommandFailure(
+                        "there is no service '" + service + "': start '--mode server' with this prefix first");
             }
             entities.policy(prefix + ".dial", "Dial", service + ".dialers", service);
             progress.step("dialing " + service);

@@ -1,15 +1,14 @@
 package io.zitipekko.command.pki;
 
-import java.util.stream.Collectors;
-import picocli.CommandLine.Command;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import java.util.stream.Stream;
-import javax.security.auth.x500.X500Principal;
-
-import javax.naming.ldap.Rdn;
 
 /** {@code pki create csr}. */
 @Command(name = "csr", description = "Create a certificate signing request (CSR) for an existing key.")
@@ -17,16 +16,26 @@ final class CreateRequest implements Runnable {
     @Mixin
     PkiCommand.Where where = new PkiCommand.Where();
 
-    @Option(names = "--key-name", paramLabel = "NAME", required = true, description = "A CA, whose own key is used; with --ca-name, a key in that CA's folder.")
+    @Option(
+            names = "--key-name",
+            paramLabel = "NAME",
+            required = true,
+            description = "A CA, whose own key is used; with --ca-name, a key in that CA's folder.")
     String key = "";
 
     @Option(names = "--ca-name", description = "CA in whose folder the key is kept.")
     String issuer = "";
 
-    @Option(names = "--csr-file", paramLabel = "NAME", description = "File name without extension (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--csr-file",
+            paramLabel = "NAME",
+            description = "File name without extension (default: ${DEFAULT-VALUE}).")
     String file = "csr";
 
-    @Option(names = "--csr-name", paramLabel = "NAME", description = "Common name of the subject (default: the key's name).")
+    @Option(
+            names = "--csr-name",
+            paramLabel = "NAME",
+            description = "Common name of the subject (default: the key's name).")
     String name = "";
 
     @Option(names = "--pki-organization", description = "Organization of the subject.")
@@ -45,7 +54,9 @@ final class CreateRequest implements Runnable {
     String country = "";
 
     /** OpenZiti accepts these, too. A CSR has neither value. */
-    @Option(names = {"--expire-limit", "--max-path-len"}, hidden = true)
+    @Option(
+            names = {"--expire-limit", "--max-path-len"},
+            hidden = true)
     List<Integer> ofCertificates = List.of();
 
     @Override
@@ -60,6 +71,7 @@ final class CreateRequest implements Runnable {
                 .filter(part -> !part.getValue().isEmpty())
                 .map(part -> part.getKey() + "=" + Rdn.escapeValue(part.getValue()))
                 .collect(Collectors.joining(","));
-        System.out.println(where.open().createRequest(issuer.isEmpty() ? key : issuer, key, file, new X500Principal(subject)));
+        System.out.println(
+                where.open().createRequest(issuer.isEmpty() ? key : issuer, key, file, new X500Principal(subject)));
     }
 }

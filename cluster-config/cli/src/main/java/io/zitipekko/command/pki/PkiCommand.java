@@ -17,7 +17,15 @@ import picocli.CommandLine.Option;
 @Subcommands({PkiCommand.Create.class, RenewCommand.class})
 public final class PkiCommand {
     @Command(name = "create", description = "Create a CA, a certificate, a key or a CSR.")
-    @Subcommands({Root.class, Intermediate.class, Server.class, Client.class, Node.class, CreateKey.class, CreateRequest.class})
+    @Subcommands({
+        Root.class,
+        Intermediate.class,
+        Server.class,
+        Client.class,
+        Node.class,
+        CreateKey.class,
+        CreateRequest.class
+    })
     static final class Create {}
 
     static final class Where {
@@ -157,7 +165,10 @@ public final class PkiCommand {
                         + " controllers with RSA keys.")
         int rsaBits;
 
-        @Option(names = "--key-file", paramLabel = "NAME", description = "Use this key from 'pki create key' instead of a new one.")
+        @Option(
+                names = "--key-file",
+                paramLabel = "NAME",
+                description = "Use this key from 'pki create key' instead of a new one.")
         String key = "";
 
         PkiFolder folder() {

@@ -1,10 +1,9 @@
 package io.zitipekko.command.quickstart;
 
-import io.zitipekko.command.WithoutLogin;
-
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.local.LocalNetwork;
@@ -67,7 +66,7 @@ public final class QuickstartCommand implements Callable<Integer> {
     Path home = Path.of("");
 
     @Option(
-            names = "--port-base",
+            names = {"--port-base", "--ctrl-port"},
             paramLabel = "PORT",
             description = "Controller port; the other nodes use the ports after it. 0 picks free ports (default:"
                     + " ${DEFAULT-VALUE}).")
@@ -84,7 +83,7 @@ public final class QuickstartCommand implements Callable<Integer> {
     int controllers = 1;
 
     @Option(
-            names = "--address",
+            names = {"--address", "--ctrl-address"},
             description = "Host name or IP address to advertise, so that phones, containers and other machines can"
                     + " connect (default: localhost only).")
     String address = "localhost";
@@ -99,7 +98,9 @@ public final class QuickstartCommand implements Callable<Integer> {
             description = "Administrator's password (default: generate one and print it).")
     String password = "";
 
-    @Option(names = "--once", description = "Exit after the round trip, with exit code 0 if all checks passed.")
+    @Option(
+            names = {"--once", "--configure-and-exit"},
+            description = "Exit after the round trip, with exit code 0 if all checks passed.")
     boolean once;
 
     @Formerly("--rehearse")

@@ -1,11 +1,9 @@
 package io.zitipekko.command.run;
 
-import io.zitipekko.command.Progress;
-
-
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Passwords;
+import io.zitipekko.command.Progress;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.ControllerConfig;
@@ -169,7 +167,8 @@ public final class ControllerCommand {
 
         @Override
         public void run() {
-            List<StoreComparison.Difference> differences = Progress.during("comparing", () -> StoreComparison.between(backup, folder));
+            List<StoreComparison.Difference> differences =
+                    Progress.during("comparing", () -> StoreComparison.between(backup, folder));
             Table table = new Table("SINCE THEN", "KIND", "ID", "NAME", "FIELDS");
             differences.forEach(
                     one -> table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));
@@ -206,7 +205,8 @@ public final class ControllerCommand {
                             .orElseThrow(() -> new CommandFailure("no OpenZiti database found at the path in " + file
                                     + ": pass its path as the second argument"))
                     : store;
-            ModelImport.Result result = Progress.during("importing " + from, () -> Foreground.await(ControllerImport.run(config, from, Clock.systemUTC())));
+            ModelImport.Result result = Progress.during(
+                    "importing " + from, () -> Foreground.await(ControllerImport.run(config, from, Clock.systemUTC())));
             result.counts().forEach((kind, count) -> System.out.printf(Locale.ROOT, "%7d  %s%n", count, kind));
             result.notes().forEach(note -> System.out.println("note: " + note));
             System.out.println(

@@ -14,9 +14,9 @@ class ClusterCommandsTest {
     void listsTheChecksumBesideTheChange() throws Exception {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
-        MemberTable.of(
-                new ObjectMapper()
-                        .readTree("[{'id':'ctrl1','index':7,'checksum':'5eed'},{'id':'ctrl2'}]".replace('\'', '"'))).print(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        MemberTable.of(new ObjectMapper()
+                        .readTree("[{'id':'ctrl1','index':7,'checksum':'5eed'},{'id':'ctrl2'}]".replace('\'', '"')))
+                .print(new PrintStream(printed, true, StandardCharsets.UTF_8));
 
         assertThat(printed.toString(StandardCharsets.UTF_8).lines())
                 .satisfiesExactly(

@@ -1,31 +1,30 @@
 package io.zitipekko.command.edge;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import java.io.ByteArrayOutputStream;
-import io.zitipekko.command.CommandLines;
-import java.time.Duration;
-import java.nio.file.Files;
-import io.zitipekko.transport.address.FreePorts;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.zitipekko.local.LocalNetwork;
-import io.zitipekko.management.ManagementClient;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+import static io.zitipekko.command.CommandLines.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static io.zitipekko.command.CommandLines.refusal;
-
-import org.junit.jupiter.api.Order;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.command.CommandLines;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.transport.address.FreePorts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that make OpenZiti's program unnecessary, at a controller with one router. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -53,11 +52,13 @@ class OpenZitiCommandsIT {
     }
 
     private static String run(String line) {
-        return CommandLines.printed(() -> assertThat(CommandLines.run(line.split(" "))).as(line).isZero());
+        return CommandLines.printed(
+                () -> assertThat(CommandLines.run(line.split(" "))).as(line).isZero());
     }
 
     private static String login(String options) {
-        return run("login " + network.home().apiUrl() + " -u admin -y -p " + AdministeredNetwork.PASSWORD + " " + options);
+        return run(
+                "login " + network.home().apiUrl() + " -u admin -y -p " + AdministeredNetwork.PASSWORD + " " + options);
     }
 
     @Test
@@ -70,12 +71,15 @@ class OpenZitiCommandsIT {
         run("create edge-router dark");
         run("create sp use-db Dial --identity-roles @alice,#staff --service-roles @db");
         ManagementClient client = network.management();
-        client.inFabric().create("terminators", JSON.createObjectNode()
-                .put("service", client.resolve("services", "db"))
-                .put("router", client.resolveRouter("dark"))
-                .put("hostId", client.resolve("identities", "alice"))
-                .put("binding", "transport")
-                .put("address", "tcp:db:5432"));
+        client.inFabric()
+                .create(
+                        "terminators",
+                        JSON.createObjectNode()
+                                .put("service", client.resolve("services", "db"))
+                                .put("router", client.resolveRouter("dark"))
+                                .put("hostId", client.resolve("identities", "alice"))
+                                .put("binding", "transport")
+                                .put("address", "tcp:db:5432"));
 
         assertThat(run("list identities --all"))
                 .containsPattern("alice +Default +no +yes +offline +staff +Default")
@@ -96,7 +100,10 @@ class OpenZitiCommandsIT {
         PrintStream before = System.err;
         System.setErr(new PrintStream(requests, true, StandardCharsets.UTF_8));
         try {
-            assertThat(run("list services --role-filters #many --csv --verbose").lines().distinct()).hasSize(502);
+            assertThat(run("list services --role-filters #many --csv --verbose")
+                            .lines()
+                            .distinct())
+                    .hasSize(502);
         } finally {
             System.setErr(before);
         }
@@ -113,8 +120,12 @@ class OpenZitiCommandsIT {
 
         assertThat(run("list identities -i viewer")).contains("Default Admin");
         assertThat(run("fabric inspect connected-routers -i viewer")).contains("connectTime");
-        for (String change : List.of("create service refused", "delete service db", "fabric db snapshot",
-                "fabric validate terminators --fix-invalid", "fabric stream traces toggle pipe on")) {
+        for (String change : List.of(
+                "create service refused",
+                "delete service db",
+                "fabric db snapshot",
+                "fabric validate terminators --fix-invalid",
+                "fabric stream traces toggle pipe on")) {
             assertThat(refusal((change + " -i viewer").split(" "))).contains("read-only");
         }
         run("login use viewer");
@@ -144,11 +155,14 @@ class OpenZitiCommandsIT {
     void theFabricHasItsOwnRoutersServicesAndTerminators() {
         String pki = " --pki-root " + folder.resolve("pki");
         run("pki create root --trust-domain test" + pki);
-        String certificate = run("pki create client --ca-name root-ca --name far" + pki).strip();
+        String certificate =
+                run("pki create client --ca-name root-ca --name far" + pki).strip();
 
         run("fabric create router " + certificate + " --name transit --cost 3");
         run("fabric create service plain --terminator-strategy random");
-        String id = run("fabric create terminator plain transit tcp:a:1 --instance-id one").replaceFirst("(?s).* id ", "").strip();
+        String id = run("fabric create terminator plain transit tcp:a:1 --instance-id one")
+                .replaceFirst("(?s).* id ", "")
+                .strip();
         run("fabric update router transit --no-traversal");
         run("update fabric-service plain -n renamed");
         run("fabric update terminator " + id + " --address tcp:b:2 -c 7");
@@ -167,12 +181,14 @@ class OpenZitiCommandsIT {
         assertThat(Path.of(run("fabric db snapshot").strip())).exists();
         run("edge db start-check-integrity");
 
-        LocalNetwork.awaitUntil("the check", () -> run("fabric db check-integrity-status").contains("with 0 errors"));
+        LocalNetwork.awaitUntil("the check", Duration.ofSeconds(20), () -> run("edge db check-integrity-status")
+                .contains("with 0 errors"));
     }
 
     @Test
     void nodesAnswerInspections() {
-        assertThat(run("fabric inspect stackdump").lines().filter(line -> line.endsWith(".stackdump"))).hasSize(2);
+        assertThat(run("fabric inspect stackdump").lines().filter(line -> line.endsWith(".stackdump")))
+                .hasSize(2);
         assertThat(run("fabric inspect .* links --format json")).contains("\"links\" : [ ]");
         assertThat(refusal("fabric", "inspect", "absent")).contains("no node", "absent");
     }
@@ -182,7 +198,10 @@ class OpenZitiCommandsIT {
         assertThat(run("ops verify traffic -x probe")).contains("traffic test passed");
 
         for (String kind : List.of("identities", "services", "service-policies")) {
-            assertThat(network.management().list(kind, "name contains \"probe\"").path("data")).isEmpty();
+            assertThat(network.management()
+                            .list(kind, "name contains \"probe\"")
+                            .path("data"))
+                    .isEmpty();
         }
     }
 
@@ -190,10 +209,14 @@ class OpenZitiCommandsIT {
     void advertisedAddressesAreVerified() throws IOException {
         Path moved = folder.resolve("moved.yml");
         Path controller = network.home().controllerFile();
-        Files.writeString(moved, Files.readString(controller)
-                .replaceFirst("(advertiseAddress: .*:)\\d+", "$1" + FreePorts.neighbors(1)));
+        Files.writeString(
+                moved,
+                Files.readString(controller)
+                        .replaceFirst("(advertiseAddress: .*:)\\d+", "$1" + FreePorts.neighbors(1)));
 
-        assertThat(run("ops verify network -c " + controller + " -r " + network.home().routerFile(0))).contains(" 0 unreachable");
+        assertThat(run("ops verify network -c " + controller + " -r "
+                        + network.home().routerFile(0)))
+                .contains(" 0 unreachable");
         assertThat(CommandLines.printed(() -> refusal("ops", "verify", "network", "-c", moved.toString())))
                 .contains("ERROR controller: ctrl.options.advertiseAddress", " 1 unreachable");
     }
@@ -201,7 +224,11 @@ class OpenZitiCommandsIT {
     @Test
     void aRouterBesideAControllerAnswersTheAgent() {
         String here = " -p " + ProcessHandle.current().pid();
-        String router = network.management().get("edge-routers?filter=isVerified").get(0).path("id").asText();
+        String router = network.management()
+                .get("edge-routers?filter=isVerified")
+                .get(0)
+                .path("id")
+                .asText();
         run("create service quiet");
         run("create terminator quiet " + router + " tcp:quiet:1");
 
@@ -222,8 +249,10 @@ class OpenZitiCommandsIT {
 
         run("ops unwrap " + base + ".json");
 
-        assertThat(Files.getPosixFilePermissions(Path.of(base + ".key"))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        assertThat(run("login " + network.home().apiUrl() + " -i dave --ca " + base + ".ca -c " + base + ".cert -k " + base + ".key"))
+        assertThat(Files.getPosixFilePermissions(Path.of(base + ".key")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(run("login " + network.home().apiUrl() + " -i dave --ca " + base + ".ca -c " + base + ".cert -k "
+                        + base + ".key"))
                 .contains(" as dave");
         assertThat(refusal("ops", "unwrap", base + ".json")).contains("already exists");
     }
@@ -232,7 +261,8 @@ class OpenZitiCommandsIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void aDecommissionedRouterIsDeletedAndStops() {
-        assertThat(run("agent router decommission -p " + ProcessHandle.current().pid())).contains("decommissioned");
+        assertThat(run("agent router decommission -p " + ProcessHandle.current().pid()))
+                .contains("decommissioned");
 
         assertThat(network.router(0).ended()).succeedsWithin(Duration.ofSeconds(30));
         assertThat(network.management().get("edge-routers?filter=isVerified")).isEmpty();

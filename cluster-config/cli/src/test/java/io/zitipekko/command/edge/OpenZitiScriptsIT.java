@@ -59,6 +59,18 @@ class OpenZitiScriptsIT {
     }
 
     @Test
+    void aRouterConfigHasTheSectionsOfItsKind() {
+        assertThat(printed("create", "config", "router", "edge", "-n", "r", "--tunnelerMode", "none"))
+                .isEqualTo(printed("create", "config", "router", "r"));
+        assertThat(printed("create", "config", "router", "edge", "--routerName", "r", "--private"))
+                .contains("binding: edge", "mode: host")
+                .doesNotContain("advertise: tls:");
+        assertThat(printed("create", "config", "router", "fabric", "-n", "r"))
+                .contains("advertise: tls:", "\ncsr:")
+                .doesNotContain("edge");
+    }
+
+    @Test
     void theFabricListsTerminatorsAndServices() {
         run("edge", "create", "service", "listed");
         run("edge", "create", "edge-router", "lister");

@@ -1,15 +1,17 @@
 package io.zitipekko.command.ops;
 
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class ConsoleBindingTest {
     private static final ConsoleBinding CONSOLE = new ConsoleBinding("zac", "/opt/my \"console\"", "index.html");
-    private static final String OPTIONS = "{path: \"zac\", location: \"/opt/my \\\"console\\\"\", indexFile: \"index.html\"}";
+    private static final String OPTIONS =
+            "{path: \"zac\", location: \"/opt/my \\\"console\\\"\", indexFile: \"index.html\"}";
     private static final String CONFIG =
             """
             # 🚀 ours
@@ -28,7 +30,8 @@ class ConsoleBindingTest {
         String expected = CONFIG.replace("only\n", "only\n      - binding: spa\n        options: " + OPTIONS + "\n")
                 .replace("}]", "}, {binding: spa, options: " + OPTIONS + "}]");
 
-        assertThat(CONSOLE.addTo(CONFIG.replace("\n", lineEnd), List.of(), true)).isEqualTo(expected.replace("\n", lineEnd));
+        assertThat(CONSOLE.addTo(CONFIG.replace("\n", lineEnd), List.of(), true))
+                .isEqualTo(expected.replace("\n", lineEnd));
     }
 
     @Test

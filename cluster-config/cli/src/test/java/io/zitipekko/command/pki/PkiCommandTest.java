@@ -1,11 +1,8 @@
 package io.zitipekko.command.pki;
 
-import io.zitipekko.command.CommandLines;
-import java.io.IOException;
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.command.CommandLines;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -14,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -24,8 +22,17 @@ final class PkiCommandTest {
 
     @Test
     void anAddressAmongTheNamesIsAnAddressInTheCertificate() throws Exception {
-        run("create", "root", "--trust-domain", "example.net");
-        run("create", "node", "--ca-name", "root-ca", "--name", "n", "--dns", "192.168.1.10,[2001:db8::1],localhost");
+        run("pki", "create", "root", "--trust-domain", "example.net");
+        run(
+                "pki",
+                "create",
+                "node",
+                "--ca-name",
+                "root-ca",
+                "--name",
+                "n",
+                "--dns",
+                "192.168.1.10,[2001:db8::1],localhost");
 
         X509Certificate certificate = Pem.certificates(
                         Files.readString(new PkiFolder(folder).chainFile("root-ca", "n")))
@@ -37,26 +44,35 @@ final class PkiCommandTest {
 
     @Test
     void renewalChangesOnlyTheGivenNames() throws Exception {
-        run("create", "root", "--trust-domain", "example.net");
-        run("create", "node", "--ca-name", "root-ca", "--name", "n", "--dns", "old", "--spiffe-id", "spiffe://a/b");
+        run("pki", "create", "root", "--trust-domain", "example.net");
+        run(
+                "pki",
+                "create",
+                "node",
+                "--ca-name",
+                "root-ca",
+                "--name",
+                "n",
+                "--dns",
+                "old",
+                "--spiffe-id",
+                "spiffe://a/b");
         Path file = new PkiFolder(folder).chainFile("root-ca", "n");
 
-        assertThat(new CommandLine(new PkiCommand()).execute("renew", "--dns", "new,old", file.toString()))
+        assertThat(CommandLines.run("renew", "--dns", "new,old", file.toString()))
                 .isZero();
 
         X509Certificate certificate = Pem.certificates(Files.readString(file)).get(0);
         assertThat(CertificateNames.hosts(certificate)).containsExactly("new", "old");
         assertThat(CertificateNames.spiffeId(certificate)).hasToString("Optional[spiffe://a/b]");
 
-        assertThat(new CommandLine(new PkiCommand())
-                        .execute("renew", "--add-dns", "old,further,192.168.1.10", file.toString()))
+        assertThat(CommandLines.run("renew", "--add-dns", "old,further,192.168.1.10", file.toString()))
                 .isZero();
         assertThat(CertificateNames.hosts(
                         Pem.certificates(Files.readString(file)).get(0)))
                 .containsExactly("new", "old", "further", "192.168.1.10");
 
-        assertThat(new CommandLine(new PkiCommand()).execute("renew", "absent.chain.pem"))
-                .isNotZero();
+        assertThat(CommandLines.run("renew", "absent.chain.pem")).isNotZero();
     }
 
     private void run(String... words) {
@@ -74,14 +90,29 @@ final class PkiCommandTest {
                 "key --ca-name root-ca --key-file shared --curve P384",
                 "server --ca-name root-ca --name web --key-file shared",
                 "csr --ca-name root-ca --key-name shared --csr-name web,1 --pki-country DE")) {
-            assertThat(CommandLines.run(("pki create " + line + " --pki-root " + pki).split(" "))).as(line).isZero();
+            assertThat(CommandLines.run(("pki create " + line + " --pki-root " + pki).split(" ")))
+                    .as(line)
+                    .isZero();
         }
 
         Csr request = Csr.parse(Files.readString(pki.resolve("root-ca/certs/csr.cert")));
         assertThat(request.subject()).hasToString("CN=\"web,1\", C=DE");
-        assertThat(new PkiFolder(pki).certificate("root-ca", "web").orElseThrow().getPublicKey().getEncoded())
+        assertThat(new PkiFolder(pki)
+                        .certificate("root-ca", "web")
+                        .orElseThrow()
+                        .getPublicKey()
+                        .getEncoded())
                 .isEqualTo(request.publicKey().getEncoded());
-        assertThat(CommandLines.refusal("pki", "create", "key", "--pki-root", pki.toString(), "--ca-name", "root-ca", "--key-file", "root-ca"))
+        assertThat(CommandLines.refusal(
+                        "pki",
+                        "create",
+                        "key",
+                        "--pki-root",
+                        pki.toString(),
+                        "--ca-name",
+                        "root-ca",
+                        "--key-file",
+                        "root-ca"))
                 .contains("already exists");
     }
 }

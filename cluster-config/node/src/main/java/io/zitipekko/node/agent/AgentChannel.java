@@ -1,7 +1,5 @@
 package io.zitipekko.node.agent;
 
-import java.util.Optional;
-
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.frame.FrameDecoder;
 import io.zitipekko.transport.channel.frame.FrameLimits;
@@ -13,6 +11,7 @@ import io.zitipekko.transport.channel.message.Results;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,10 @@ final class AgentChannel {
                 HELLO_SEQUENCE);
         for (Message request = next(); request != null; request = next()) {
             Optional<RouterRequest> forRouter = RouterRequest.of(request.contentType());
-            reply(request, forRouter.isPresent() ? RouterAgent.answerInProcess(forRouter.get()) : requests.answer(request), ++sequence);
+            reply(
+                    request,
+                    forRouter.isPresent() ? RouterAgent.answerInProcess(forRouter.get()) : requests.answer(request),
+                    ++sequence);
         }
     }
 

@@ -1,26 +1,26 @@
 package io.zitipekko.node.agent;
 
-import java.nio.ByteBuffer;
-import org.apache.pekko.util.ByteString;
-import io.zitipekko.transport.channel.message.ChannelHeaders;
-import io.zitipekko.transport.channel.message.ContentTypes;
-import java.time.Duration;
+import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.frame.FrameDecoder;
 import io.zitipekko.transport.channel.frame.FrameLimits;
 import io.zitipekko.transport.channel.frame.FramingException;
-import io.zitipekko.transport.text.GoDuration;
-import io.zitipekko.transport.channel.message.Headers;
-import java.io.IOException;
-import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.frame.MessageFraming;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
+import io.zitipekko.transport.channel.message.ChannelHeaders;
+import io.zitipekko.transport.channel.message.ContentTypes;
+import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.text.GoDuration;
+import java.io.IOException;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /** A command's connection to a {@link ProcessSocket}, for one request. Blocks, but not beyond its timeout. */
 final class AgentConnection implements AutoCloseable {
@@ -87,7 +87,9 @@ final class AgentConnection implements AutoCloseable {
     }
 
     private Message exchange(Message request, int sequence) throws IOException, FramingException {
-        ProcessSocket.write(connection, ByteBuffer.wrap(MessageFraming.encode(request, sequence).toArray()));
+        ProcessSocket.write(
+                connection,
+                ByteBuffer.wrap(MessageFraming.encode(request, sequence).toArray()));
         while (true) {
             Message reply = frames.next();
             if (reply == null) {

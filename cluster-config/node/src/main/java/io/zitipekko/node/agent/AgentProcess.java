@@ -1,24 +1,15 @@
 package io.zitipekko.node.agent;
 
-import io.zitipekko.transport.channel.Message;
-import io.zitipekko.transport.channel.message.Results;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.logging.LogLevel;
+import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.text.GoDuration;
 import java.io.IOException;
 import java.net.SocketException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +29,11 @@ public final class AgentProcess {
      * @param alias only OpenZiti's nodes have one
      */
     public record Filter(
-            Optional<Long> pid, Optional<String> id, Optional<String> type, Optional<String> program, Optional<String> alias) {
+            Optional<Long> pid,
+            Optional<String> id,
+            Optional<String> type,
+            Optional<String> program,
+            Optional<String> alias) {
         public Filter(Optional<Long> pid, Optional<String> id, Optional<String> type) {
             this(pid, id, type, Optional.empty(), Optional.empty());
         }
@@ -134,7 +129,7 @@ public final class AgentProcess {
                             info.path("type").asText(),
                             info.path("id").asText(),
                             info.path("version").asText()),
- info.path("alias").asText(),
+                    info.path("alias").asText(),
                     timeout));
         } catch (SocketException refused) {
             return Optional.empty();
@@ -198,7 +193,8 @@ public final class AgentProcess {
         try {
             Message answer = AgentConnection.ofRouter(socket, timeout, request.contentType);
             if (!Results.isSuccess(answer)) {
-                throw new NodeException(this + " refused: " + PlainText.of(answer.bodyText().strip()));
+                throw new NodeException(
+                        this + " refused: " + PlainText.of(answer.bodyText().strip()));
             }
             return answer.bodyText();
         } catch (IOException e) {

@@ -2,8 +2,6 @@ package io.zitipekko.node.agent;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
-import java.lang.management.ThreadInfo;
-import java.lang.management.ThreadMXBean;
 
 /** Texts about this process, for people. */
 final class ProcessReport {

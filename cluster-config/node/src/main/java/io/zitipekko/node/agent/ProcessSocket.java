@@ -1,10 +1,9 @@
 package io.zitipekko.node.agent;
 
-import io.zitipekko.transport.control.StackDump;
-
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.logging.LogLevel;
 import io.zitipekko.node.logging.LogLevelSwitch;
+import io.zitipekko.transport.control.StackDump;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

@@ -1,29 +1,28 @@
 package io.zitipekko.node.agent;
 
-import io.zitipekko.transport.text.Cause;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.ControllerPreference;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.apache.pekko.Done;
-import java.time.Duration;
-import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.channel.Lane;
-import java.util.List;
-import io.zitipekko.transport.channel.Message;
-import io.zitipekko.node.NodeException;
 import io.zitipekko.actors.router.Registration;
-import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.actors.router.RouterGuardian;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
-
-import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.forwarder.CircuitRoutes;
+import io.zitipekko.node.NodeException;
+import io.zitipekko.transport.channel.Lane;
+import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.channel.message.Results;
+import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
 
 /**
  * Answers {@link RouterRequest}s for a running router, on the request's own thread. The process has one socket, which a controller in the same
@@ -78,8 +77,12 @@ public final class RouterAgent implements AutoCloseable {
                                 .map(link -> "id: " + link.id + " dest: " + link.remote() + " protocol: "
                                         + link.key.protocol()),
                         "no links");
-            case QUIESCE -> relayed(ask(ControllerPreference.LEADER, ControlContentType.QUIESCE_ROUTER).join());
-            case DEQUIESCE -> relayed(ask(ControllerPreference.LEADER, ControlContentType.DEQUIESCE_ROUTER).join());
+            case QUIESCE ->
+                relayed(ask(ControllerPreference.LEADER, ControlContentType.QUIESCE_ROUTER)
+                        .join());
+            case DEQUIESCE ->
+                relayed(ask(ControllerPreference.LEADER, ControlContentType.DEQUIESCE_ROUTER)
+                        .join());
             case DECOMMISSION -> decommission();
         };
     }
@@ -88,8 +91,9 @@ public final class RouterAgent implements AutoCloseable {
         return "circuit " + circuit.id() + " of controller " + circuit.owner() + ", idle for "
                 + circuit.idle().toSeconds() + " s"
                 + circuit.ways().entrySet().stream()
-                        .map(way -> "\n  " + way.getKey().value() + " -> " + way.getValue().value() + " ("
-                                + circuit.ends().getOrDefault(way.getValue(), "missing") + ")")
+                        .map(way -> "\n  " + way.getKey().value() + " -> "
+                                + way.getValue().value() + " (" + circuit.ends().getOrDefault(way.getValue(), "missing")
+                                + ")")
                         .sorted()
                         .collect(Collectors.joining());
     }
@@ -106,7 +110,9 @@ public final class RouterAgent implements AutoCloseable {
     }
 
     private static Message relayed(Message answer) {
-        return Results.isSuccess(answer) ? Results.success(answer.bodyText() + "\n") : Results.failure(answer.bodyText());
+        return Results.isSuccess(answer)
+                ? Results.success(answer.bodyText() + "\n")
+                : Results.failure(answer.bodyText());
     }
 
     /** A controller replies only if it refuses. Otherwise it deletes the router, and closes the control channel. */
@@ -130,7 +136,8 @@ public final class RouterAgent implements AutoCloseable {
             var unused = ask(ControllerPreference.only(asked), ControlContentType.DECOMMISSION_ROUTER)
                     .thenAccept(refusal -> result.complete(relayed(refusal)));
             Message answer = result.completeOnTimeout(
-                            Results.failure("controller " + asked + " did not confirm: see whether it still lists this router"),
+                            Results.failure(
+                                    "controller " + asked + " did not confirm: see whether it still lists this router"),
                             TIMEOUT.toMillis(),
                             TimeUnit.MILLISECONDS)
                     .join();

@@ -1,7 +1,5 @@
 package io.zitipekko.node.router;
 
-import io.zitipekko.node.agent.RouterAgent;
-
 import io.zitipekko.actors.router.CertificateFiles;
 import io.zitipekko.actors.router.RouterGuardian;
 import io.zitipekko.actors.router.RouterSettings;
@@ -10,6 +8,7 @@ import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.ProcessInfo;
 import io.zitipekko.node.agent.ProcessSocket;
+import io.zitipekko.node.agent.RouterAgent;
 import io.zitipekko.node.logging.LogNames;
 import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.transport.address.TransportAddress;

@@ -1,8 +1,5 @@
 package io.zitipekko.actors.router.inspection;
 
-import java.util.concurrent.CompletableFuture;
-import io.zitipekko.transport.control.StackDump;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,6 +13,7 @@ import io.zitipekko.actors.router.forwarder.Forwarder;
 import io.zitipekko.actors.router.link.LinkTable;
 import io.zitipekko.actors.router.link.RouterLink;
 import io.zitipekko.actors.router.tunnel.Tunneler;
+import io.zitipekko.transport.control.StackDump;
 import io.zitipekko.transport.control.proto.LinkConn;
 import io.zitipekko.transport.control.proto.LinkConnState;
 import io.zitipekko.transport.tls.TlsPeer;
@@ -24,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**

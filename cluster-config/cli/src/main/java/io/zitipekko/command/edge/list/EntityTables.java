@@ -1,19 +1,19 @@
 package io.zitipekko.command.edge.list;
 
-import java.util.stream.Collectors;
-import io.zitipekko.command.edge.EntityKind;
-import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.time.OffsetDateTime;
-import io.zitipekko.command.Table;
-
 import static io.zitipekko.command.edge.list.Field.at;
 import static io.zitipekko.command.edge.list.Field.names;
 import static io.zitipekko.command.edge.list.Field.roles;
 import static io.zitipekko.command.edge.list.Field.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Table;
+import io.zitipekko.command.edge.EntityKind;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The columns of each kind of entity. No table shows a token. */
 final class EntityTables {
@@ -40,7 +40,8 @@ final class EntityTables {
     static Table of(EntityKind kind, List<JsonNode> rows, Lookups lookups) {
         return Table.of(
                 fields(kind, rows).stream()
-                        .map(field -> new Table.Column<>(field.head(), field.cells().of(rows, lookups)))
+                        .map(field ->
+                                new Table.Column<>(field.head(), field.cells().of(rows, lookups)))
                         .toList(),
                 rows);
     }
@@ -48,28 +49,68 @@ final class EntityTables {
     private static List<Field> fields(EntityKind kind, List<JsonNode> rows) {
         return switch (kind.collection().replaceFirst(".*/", "")) {
             case "identities" ->
-                List.of(ID, NAME, at("TYPE", "/type", "/typeId"), at("ADMIN", "/isAdmin"),
+                List.of(
+                        ID,
+                        NAME,
+                        at("TYPE", "/type", "/typeId"),
+                        at("ADMIN", "/isAdmin"),
                         Field.of("ENROLLED", identity -> enrolled(identity, Instant.now())),
-                        Field.of("STATE", EntityTables::identityState), ATTRIBUTES,
+                        Field.of("STATE", EntityTables::identityState),
+                        ATTRIBUTES,
                         names("AUTH POLICY", "auth-policies", "/authPolicyId"));
             case "services" ->
                 kind.fabric()
                         ? List.of(ID, NAME, STRATEGY, Hosts.OF_SERVICE)
-                        : List.of(ID, NAME, at("ENCRYPTED", "/encryptionRequired"), ATTRIBUTES,
-                                names("CONFIGS", "configs", "/configs"), Hosts.OF_SERVICE);
+                        : List.of(
+                                ID,
+                                NAME,
+                                at("ENCRYPTED", "/encryptionRequired"),
+                                ATTRIBUTES,
+                                names("CONFIGS", "configs", "/configs"),
+                                Hosts.OF_SERVICE);
             case "terminators" ->
-                List.of(ID, SERVICE, Hosts.ROUTER, at("BINDING", "/binding"), at("ADDRESS", "/address"), Hosts.HOST,
-                        at("INSTANCE", "/instanceId", "/identity"), COST, at("PRECEDENCE", "/precedence"));
+                List.of(
+                        ID,
+                        SERVICE,
+                        Hosts.ROUTER,
+                        at("BINDING", "/binding"),
+                        at("ADDRESS", "/address"),
+                        Hosts.HOST,
+                        at("INSTANCE", "/instanceId", "/identity"),
+                        COST,
+                        at("PRECEDENCE", "/precedence"));
             case "edge-routers" ->
-                List.of(ID, NAME, ROUTER_ENROLLED, ROUTER_STATE, VERSION, at("TUNNELER", "/isTunnelerEnabled"), TRANSIT,
-                        COST, ATTRIBUTES);
+                List.of(
+                        ID,
+                        NAME,
+                        ROUTER_ENROLLED,
+                        ROUTER_STATE,
+                        VERSION,
+                        at("TUNNELER", "/isTunnelerEnabled"),
+                        TRANSIT,
+                        COST,
+                        ATTRIBUTES);
             case "routers", "transit-routers" ->
                 kind.fabric()
-                        ? List.of(ID, NAME, ROUTER_STATE, VERSION, TRANSIT, COST,
-                                Field.of("LINK LISTENERS", router -> joined(router.path("listenerAddresses"), "address", ",")))
+                        ? List.of(
+                                ID,
+                                NAME,
+                                ROUTER_STATE,
+                                VERSION,
+                                TRANSIT,
+                                COST,
+                                Field.of(
+                                        "LINK LISTENERS",
+                                        router -> joined(router.path("listenerAddresses"), "address", ",")))
                         : List.of(ID, NAME, ROUTER_ENROLLED, ROUTER_STATE, TRANSIT, COST);
             case "service-policies" ->
-                List.of(ID, NAME, at("TYPE", "/type"), SEMANTIC, IDENTITY_ROLES, SERVICE_ROLES,
+                List.of(
+                        ID,
+                        NAME,
+                        at("TYPE", "/type"),
+                        SEMANTIC,
+                        IDENTITY_ROLES,
+                        SERVICE_ROLES,
                         roles("POSTURE CHECKS", "postureCheckRoles"));
             case "edge-router-policies" -> List.of(ID, NAME, SEMANTIC, IDENTITY_ROLES, ROUTER_ROLES);
             case "service-edge-router-policies" -> List.of(ID, NAME, SEMANTIC, SERVICE_ROLES, ROUTER_ROLES);
@@ -79,38 +120,83 @@ final class EntityTables {
             case "posture-checks" ->
                 List.of(ID, NAME, at("TYPE", "/typeId"), ATTRIBUTES, Field.of("REQUIRES", EntityTables::required));
             case "auth-policies" ->
-                List.of(ID, NAME, at("CERTIFICATE", "/primary/cert/allowed"), at("PASSWORD", "/primary/updb/allowed"),
-                        at("EXTERNAL JWT", "/primary/extJwt/allowed"), at("NEEDS TOTP", "/secondary/requireTotp"),
+                List.of(
+                        ID,
+                        NAME,
+                        at("CERTIFICATE", "/primary/cert/allowed"),
+                        at("PASSWORD", "/primary/updb/allowed"),
+                        at("EXTERNAL JWT", "/primary/extJwt/allowed"),
+                        at("NEEDS TOTP", "/secondary/requireTotp"),
                         names("NEEDS JWT OF", "external-jwt-signers", "/secondary/requireExtJwtSigner"));
             case "authenticators" ->
-                List.of(ID, IDENTITY, at("METHOD", "/method"), at("USERNAME", "/username"),
+                List.of(
+                        ID,
+                        IDENTITY,
+                        at("METHOD", "/method"),
+                        at("USERNAME", "/username"),
                         at("FINGERPRINT", "/fingerprint"));
             case "enrollments" ->
                 List.of(ID, at("FOR", "/identity", "/edgeRouter", "/transitRouter"), at("METHOD", "/method"), EXPIRES);
             case "cas" ->
-                List.of(ID, NAME, at("VERIFIED", "/isVerified"), at("LOGIN", "/isAuthEnabled"),
-                        at("AUTO ENROLL", "/isAutoCaEnrollmentEnabled"), at("OTT ENROLL", "/isOttCaEnrollmentEnabled"),
+                List.of(
+                        ID,
+                        NAME,
+                        at("VERIFIED", "/isVerified"),
+                        at("LOGIN", "/isAuthEnabled"),
+                        at("AUTO ENROLL", "/isAutoCaEnrollmentEnabled"),
+                        at("OTT ENROLL", "/isOttCaEnrollmentEnabled"),
                         at("FINGERPRINT", "/fingerprint"));
             case "external-jwt-signers" ->
-                List.of(ID, NAME, at("ENABLED", "/enabled"), at("ISSUER", "/issuer"), at("AUDIENCE", "/audience"),
-                        at("CLAIM", "/claimsProperty"), at("KEYS", "/jwksEndpoint", "/fingerprint"));
+                List.of(
+                        ID,
+                        NAME,
+                        at("ENABLED", "/enabled"),
+                        at("ISSUER", "/issuer"),
+                        at("AUDIENCE", "/audience"),
+                        at("CLAIM", "/claimsProperty"),
+                        at("KEYS", "/jwksEndpoint", "/fingerprint"));
             case "api-sessions" ->
-                List.of(ID, IDENTITY, at("ADDRESS", "/ipAddress"), time("CREATED", "/createdAt"),
+                List.of(
+                        ID,
+                        IDENTITY,
+                        at("ADDRESS", "/ipAddress"),
+                        time("CREATED", "/createdAt"),
                         time("LAST USED", "/lastActivityAt"));
             case "sessions" ->
-                List.of(ID, names("IDENTITY", "identities", "/identityId"), SERVICE, at("TYPE", "/type"),
+                List.of(
+                        ID,
+                        names("IDENTITY", "identities", "/identityId"),
+                        SERVICE,
+                        at("TYPE", "/type"),
                         at("API SESSION", "/apiSessionId"));
             case "revocations" -> List.of(ID, at("TYPE", "/type"), EXPIRES);
             case "controllers" ->
-                List.of(ID, NAME, at("ONLINE", "/isOnline"), at("PREFERRED LEADER", "/isPreferredLeader"),
-                        at("ADDRESS", "/ctrlAddress"), time("JOINED", "/lastJoinedAt"));
+                List.of(
+                        ID,
+                        NAME,
+                        at("ONLINE", "/isOnline"),
+                        at("PREFERRED LEADER", "/isPreferredLeader"),
+                        at("ADDRESS", "/ctrlAddress"),
+                        time("JOINED", "/lastJoinedAt"));
             case "links" ->
-                List.of(ID, at("FROM", "/sourceRouter"), at("TO", "/destRouter"),
-                        Field.of("STATE", link -> link.path("down").asBoolean() ? "down" : link.path("state").asText()),
-                        Field.of("LATENCY", EntityTables::latency), COST);
+                List.of(
+                        ID,
+                        at("FROM", "/sourceRouter"),
+                        at("TO", "/destRouter"),
+                        Field.of(
+                                "STATE",
+                                link -> link.path("down").asBoolean()
+                                        ? "down"
+                                        : link.path("state").asText()),
+                        Field.of("LATENCY", EntityTables::latency),
+                        COST);
             case "circuits" ->
-                List.of(ID, names("CLIENT", "identities", "/tags/clientId"), SERVICE,
-                        names("HOST", "identities", "/tags/hostId"), time("SINCE", "/createdAt"),
+                List.of(
+                        ID,
+                        names("CLIENT", "identities", "/tags/clientId"),
+                        SERVICE,
+                        names("HOST", "identities", "/tags/hostId"),
+                        time("SINCE", "/createdAt"),
                         Field.of("ROUTERS", circuit -> joined(circuit.at("/path/nodes"), "name", " -> ")));
             default -> others(rows);
         };
@@ -136,7 +222,9 @@ final class EntityTables {
         }
         List<String> ends = identity.path("enrollment").findValuesAsText("expiresAt");
         if (!ends.isEmpty()) {
-            return ends.stream().anyMatch(end -> OffsetDateTime.parse(end).toInstant().isAfter(now))
+            return ends.stream()
+                            .anyMatch(
+                                    end -> OffsetDateTime.parse(end).toInstant().isAfter(now))
                     ? "pending"
                     : "expired";
         }
@@ -172,7 +260,10 @@ final class EntityTables {
             case "MAC" -> Field.text(check.path("macAddresses"));
             case "PROCESS" -> Field.text(check.at("/process/path"));
             case "PROCESS_MULTI" ->
-                joined(check.path("processes"), "path", check.path("semantic").asText().equals("AllOf") ? " and " : " or ");
+                joined(
+                        check.path("processes"),
+                        "path",
+                        check.path("semantic").asText().equals("AllOf") ? " and " : " or ");
             case "MFA" ->
                 check.path("timeoutSeconds").asLong() > 0
                         ? "TOTP every " + check.path("timeoutSeconds").asLong() + " s"
@@ -182,7 +273,8 @@ final class EntityTables {
     }
 
     private static String latency(JsonNode link) {
-        long nanos = Math.max(link.path("sourceLatency").asLong(), link.path("destLatency").asLong());
+        long nanos = Math.max(
+                link.path("sourceLatency").asLong(), link.path("destLatency").asLong());
         return String.format(Locale.ROOT, "%.1f ms", nanos / 1e6);
     }
 

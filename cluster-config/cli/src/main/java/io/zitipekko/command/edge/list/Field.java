@@ -1,11 +1,11 @@
 package io.zitipekko.command.edge.list;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -51,7 +51,8 @@ record Field(String head, Cells cells) {
         return of(head, policy -> {
             Map<String, String> names = new HashMap<>();
             policy.path(field + "Display")
-                    .forEach(role -> names.put(role.path("role").asText(), role.path("name").asText()));
+                    .forEach(role -> names.put(
+                            role.path("role").asText(), role.path("name").asText()));
             return texts(policy.path(field))
                     .map(role -> names.getOrDefault(role, role))
                     .collect(Collectors.joining(","));

@@ -1,16 +1,16 @@
 package io.zitipekko.command.edge.list;
 
-import java.util.stream.Collectors;
-import io.zitipekko.command.edge.EntityKind;
-import java.util.function.Function;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.edge.EntityKind;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Columns that tell who hosts a service at which router. Only the fabric API knows the host of a terminator. */
 final class Hosts {

@@ -1,33 +1,34 @@
 package io.zitipekko.command.edge.list;
 
-import io.zitipekko.command.Progress;
-
-import io.zitipekko.command.edge.Choice;
-import picocli.CommandLine.Command;
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.edge.EntityKind;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
-import java.util.List;
-import io.zitipekko.management.ManagementClient;
-import java.util.Map;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import picocli.CommandLine.Parameters;
-import java.util.regex.Pattern;
-import io.zitipekko.command.edge.login.RefreshingLogin;
-import io.zitipekko.command.edge.login.SavedLogin;
-import java.util.function.Supplier;
+import io.zitipekko.command.Progress;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
+import io.zitipekko.command.edge.Choice;
+import io.zitipekko.command.edge.EntityKind;
+import io.zitipekko.command.edge.login.RefreshingLogin;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code list}, {@code edge list} and {@code fabric list}. */
 public abstract class ListEntities implements Runnable {
     private static final String PAGING = "(?i)(^|\\s)(skip|limit)\\s+\\d+\\s*(limit\\s+none\\s*)?$";
     private static final String NO_LIMIT = "(?i)(^|\\s)limit\\s+none\\s*$";
 
-    @Option(names = "--all", description = "List all pages. This is the default with --csv, unless the filter has a limit.")
+    @Option(
+            names = "--all",
+            description = "List all pages. This is the default with --csv, unless the filter has a limit.")
     boolean all;
 
     @Mixin
@@ -140,8 +141,8 @@ public abstract class ListEntities implements Runnable {
     static void requireList(String filter, String owner, String ownFilter) {
         if (!owner.isEmpty() && filter.matches("limit|skip|sort|.*[^a-z-].*")
                 || !ownFilter.isEmpty() && owner.matches("(?i)[=<>!].*|i?contains|in|between|not")) {
-            throw new CommandFailure(
-                    "quote the filter: '" + String.join(" ", filter, owner, ownFilter).strip() + "'");
+            throw new CommandFailure("quote the filter: '"
+                    + String.join(" ", filter, owner, ownFilter).strip() + "'");
         }
     }
 
@@ -159,7 +160,8 @@ public abstract class ListEntities implements Runnable {
             Lookups lookups = new Lookups(login, progress);
             answer = whole
                     ? lookups.allPages(kind, query + Lookups.parameter("filter", unlimited))
-                    : lookups.page(kind, query + Lookups.parameter("limit", limit) + Lookups.parameter("filter", filter));
+                    : lookups.page(
+                            kind, query + Lookups.parameter("limit", limit) + Lookups.parameter("filter", filter));
             table = json.isRequested() ? Optional.empty() : Optional.of(table(kind, answer.path("data"), lookups));
         }
         if (table.isEmpty()) {

@@ -1,25 +1,24 @@
 package io.zitipekko.command.edge.list;
 
-import io.zitipekko.command.Progress;
-
-import java.util.ArrayList;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.zitipekko.command.edge.EntityKind;
-import java.util.function.Function;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.zitipekko.command.Progress;
+import io.zitipekko.command.edge.EntityKind;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
-import java.util.Map;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import java.util.Optional;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads many entities with few requests: all pages of a list, and the entities that the rows of a table refer to. */
 final class Lookups {
@@ -58,7 +57,9 @@ final class Lookups {
             while (before < all.size() && all.size() < total) {
                 before = all.size();
                 progress.count(before, total);
-                page(kind, query + "&limit=" + PAGE + "&offset=" + before).path("data").forEach(all::add);
+                page(kind, query + "&limit=" + PAGE + "&offset=" + before)
+                        .path("data")
+                        .forEach(all::add);
             }
         }
         return first;

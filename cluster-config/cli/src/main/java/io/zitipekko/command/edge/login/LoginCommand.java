@@ -1,12 +1,12 @@
 package io.zitipekko.command.edge.login;
 
-import picocli.CommandLine.Command;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.TerminalText;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.nio.file.Path;
-import io.zitipekko.command.TerminalText;
 
 /** {@code edge login}: logs in and saves the session for later commands. */
 @Command(name = "login", description = "Log in to a controller. Later commands use the saved session.")

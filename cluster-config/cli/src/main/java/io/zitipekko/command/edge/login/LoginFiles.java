@@ -1,17 +1,17 @@
 package io.zitipekko.command.edge.login;
 
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.transport.text.Explanation;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.nio.file.NoSuchFileException;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**

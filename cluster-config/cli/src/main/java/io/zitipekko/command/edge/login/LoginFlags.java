@@ -29,10 +29,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLContext;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The options of a login, for {@code login} and for commands that may log in just for themselves. */
 public final class LoginFlags {
@@ -139,7 +137,8 @@ public final class LoginFlags {
         return new Site(
                 url,
                 SavedLogin.find()
-                        .filter(saved -> saved.url().equals(url) && ca.toString().isEmpty())
+                        .filter(saved ->
+                                saved.url().equals(url) && ca.toString().isEmpty())
                         .map(SavedLogin::caPem)
                         .orElseGet(() -> authorities(url, file)));
     }

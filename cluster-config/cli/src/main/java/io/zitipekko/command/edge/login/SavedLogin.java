@@ -1,8 +1,7 @@
 package io.zitipekko.command.edge.login;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jwt.JWTParser;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.management.ManagementClient;
@@ -188,7 +187,12 @@ public record SavedLogin(
         if (secondToken != null) {
             credentials.add(SessionToken.bearer(secondToken));
         }
-        return new ManagementClient(controllers(), credentials, tls, this::goOnAt, SessionOptions.current().requests().withReadOnly(readOnly));
+        return new ManagementClient(
+                controllers(),
+                credentials,
+                tls,
+                this::goOnAt,
+                SessionOptions.current().requests().withReadOnly(readOnly));
     }
 
     /** The controllers that know this session. Commands use the first one that answers. */
@@ -230,7 +234,9 @@ public record SavedLogin(
                 refreshToken,
                 secondToken,
                 keyFiles,
-                controllers().stream().filter(each -> !each.equals(other)).toList(), name, readOnly);
+                controllers().stream().filter(each -> !each.equals(other)).toList(),
+                name,
+                readOnly);
     }
 
     /** Later commands begin at this controller, too. Otherwise each of them would wait for the one that does not answer. */

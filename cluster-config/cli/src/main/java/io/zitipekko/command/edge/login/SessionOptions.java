@@ -1,22 +1,21 @@
 package io.zitipekko.command.edge.login;
 
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import java.util.function.Consumer;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.WithoutLogin;
+import io.zitipekko.management.RequestSettings;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.OptionSpec;
 import java.util.Optional;
-import java.io.PrintStream;
-import io.zitipekko.management.RequestSettings;
-import java.util.stream.Stream;
-import io.zitipekko.command.TerminalText;
-import io.zitipekko.command.WithoutLogin;
-
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -60,7 +59,8 @@ public record SessionOptions(Optional<String> identity, RequestSettings requests
         if (free.length > 0) {
             OptionSpec.Builder option =
                     OptionSpec.builder(free).userObject(SessionOptions.class).description(description);
-            command.addOption((value.isEmpty() ? option : option.type(String.class).paramLabel(value)).build());
+            command.addOption(
+                    (value.isEmpty() ? option : option.type(String.class).paramLabel(value)).build());
         }
     }
 
@@ -77,8 +77,7 @@ public record SessionOptions(Optional<String> identity, RequestSettings requests
         String timeout = given.getOrDefault(TIMEOUT, "");
         if (given.containsKey(TIMEOUT) && !timeout.matches("[1-9]\\d{0,5}")) {
             throw new CommandLine.ParameterException(
-                    parsed.commandSpec().commandLine(),
-                    TIMEOUT + " '" + timeout + "' (expected: 1 to 999999 seconds)");
+                    parsed.commandSpec().commandLine(), TIMEOUT + " '" + timeout + "' (expected: 1 to 999999 seconds)");
         }
         CURRENT.set(new SessionOptions(
                 Optional.ofNullable(given.get(IDENTITY)),

@@ -1,12 +1,12 @@
 package io.zitipekko.command.edge.login;
 
-import picocli.CommandLine.Command;
-import java.nio.file.Files;
 import io.zitipekko.command.Launcher;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Parameters;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.WithoutLogin;
+import java.nio.file.Files;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /** {@code edge use} and {@code login use}. */
 @Command(

@@ -1,28 +1,33 @@
 package io.zitipekko.command.edge.list;
 
-import io.zitipekko.command.Progress;
-
-import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.edge.EntityKind;
-import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Progress;
+import io.zitipekko.command.edge.EntityKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class ListEntitiesTest {
     private static String print(String type, String data) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Lookups none = new Lookups(() -> { throw new AssertionError("these rows refer to nothing"); }, Progress.of("listing"));
-        EntityTables.of(EntityKind.of(type), Field.items(new ObjectMapper().readTree(data)).toList(), none)
+        Lookups none = new Lookups(
+                () -> {
+                    throw new AssertionError("these rows refer to nothing");
+                },
+                Progress.of("listing"));
+        EntityTables.of(
+                        EntityKind.of(type),
+                        Field.items(new ObjectMapper().readTree(data)).toList(),
+                        none)
                 .print(new PrintStream(out, true, StandardCharsets.UTF_8));
         return out.toString(StandardCharsets.UTF_8);
     }
@@ -68,25 +73,34 @@ class ListEntitiesTest {
 
     @Test
     void aLockedIdentityIsSeenInTheList() throws IOException {
-        assertThat(print("identities", """
+        assertThat(print(
+                                "identities",
+                                """
                 [{"name": "a", "isAdmin": true, "disabled": true, "disabledUntil": null},
                  {"name": "b", "disabled": true, "disabledUntil": "2026-01-02T03:04:05Z"},
-                 {"name": "c", "disabled": false, "hasEdgeRouterConnection": true}]""").lines().skip(1).map(line -> line.strip().replaceAll(" +", " ")))
+                 {"name": "c", "disabled": false, "hasEdgeRouterConnection": true}]""")
+                        .lines()
+                        .skip(1)
+                        .map(line -> line.strip().replaceAll(" +", " ")))
                 .containsExactly("a yes no disabled", "b no disabled until 2026-01-02T03:04:05Z", "c no online");
     }
 
     @Test
     void anEnrollmentIsPendingUntilItExpires() throws IOException {
         JsonNode invited = new ObjectMapper()
-                .readTree("{\"authenticators\": {}, \"enrollment\": {\"ott\": {\"expiresAt\": \"2026-01-02T03:00:00.000Z\"}}}");
+                .readTree(
+                        "{\"authenticators\": {}, \"enrollment\": {\"ott\": {\"expiresAt\": \"2026-01-02T03:00:00.000Z\"}}}");
 
-        assertThat(EntityTables.enrolled(invited, Instant.parse("2026-01-02T02:59:59Z"))).isEqualTo("pending");
-        assertThat(EntityTables.enrolled(invited, Instant.parse("2026-01-02T03:00:00Z"))).isEqualTo("expired");
+        assertThat(EntityTables.enrolled(invited, Instant.parse("2026-01-02T02:59:59Z")))
+                .isEqualTo("pending");
+        assertThat(EntityTables.enrolled(invited, Instant.parse("2026-01-02T03:00:00Z")))
+                .isEqualTo("expired");
     }
 
     @Test
     void aRareKindShowsItsSimpleValuesButNoToken() throws IOException {
-        assertThat(print("network-jwts", "[{\"name\": \"default\", \"token\": \"secret\", \"_links\": {}}]").lines())
+        assertThat(print("network-jwts", "[{\"name\": \"default\", \"token\": \"secret\", \"_links\": {}}]")
+                        .lines())
                 .containsExactly("NAME", "default");
     }
 
