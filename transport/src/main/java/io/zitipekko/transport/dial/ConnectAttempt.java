@@ -1,17 +1,25 @@
 package io.zitipekko.transport.dial;
 
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
+import io.zitipekko.transport.linux.OwnSockets;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.io.Inet;
 import org.apache.pekko.io.Tcp;
+import org.jspecify.annotations.Nullable;
 import scala.Option;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Dials one address for a {@link ConnectRace}. Until a stream takes over the connection, Pekko ties it to the actor
@@ -40,6 +48,7 @@ final class ConnectAttempt extends AbstractActor {
             try (SocketChannel trial = SocketChannel.open()) {
                 local = Option.apply(resolved(local.get()));
                 // Pekko neither answers nor closes its socket when it cannot use our address.
+                OwnSockets.prepare(trial, local.get());
                 trial.bind(local.get());
             } catch (IOException | UnsupportedAddressTypeException e) {
                 getContext().getParent().tell(new ConnectRace.Failed(address, e), getSelf());
@@ -47,10 +56,12 @@ final class ConnectAttempt extends AbstractActor {
                 return;
             }
         }
+        List<Inet.SocketOption> options = new ArrayList<>(CollectionConverters.asJavaCollection(wanted.options()));
+        options.add(new Exempt(local.isDefined() ? local.get() : null));
         // No time-out here: the race has one for all attempts.
         Tcp.get(getContext().getSystem())
                 .manager()
-                .tell(new Tcp.Connect(remote, local, wanted.options(), Option.empty(), wanted.pullMode()), getSelf());
+                .tell(new Tcp.Connect(remote, local, CollectionConverters.asScala(options).toList(), Option.empty(), wanted.pullMode()), getSelf());
     }
 
     /** An unresolved address names an interface. */
@@ -82,5 +93,23 @@ final class ConnectAttempt extends AbstractActor {
             return reason.getClass().getSimpleName();
         }
         return message.substring(0, 1).toLowerCase(Locale.ROOT) + message.substring(1);
+    }
+
+    /** Keeps the connection out of this process's own interception. */
+    private static final class Exempt extends Inet.AbstractSocketOption {
+        private final @Nullable InetSocketAddress local;
+
+        Exempt(@Nullable InetSocketAddress local) {
+            this.local = local;
+        }
+
+        @Override
+        public void beforeConnect(Socket socket) {
+            try {
+                OwnSockets.prepare(socket.getChannel(), local);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.transport.dial;
 
 import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.linux.OwnSockets;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -196,6 +197,7 @@ public final class UdpSocket
             try {
                 Socket opened = new Socket(DatagramChannel.open());
                 socket = opened;
+                OwnSockets.prepare(opened.channel, local);
                 opened.channel.bind(local);
                 if (server != null) {
                     // Linux tells only a connected socket that nobody listens at the server.
