@@ -61,7 +61,14 @@ final class ConnectAttempt extends AbstractActor {
         // No time-out here: the race has one for all attempts.
         Tcp.get(getContext().getSystem())
                 .manager()
-                .tell(new Tcp.Connect(remote, local, CollectionConverters.asScala(options).toList(), Option.empty(), wanted.pullMode()), getSelf());
+                .tell(
+                        new Tcp.Connect(
+                                remote,
+                                local,
+                                CollectionConverters.asScala(options).toList(),
+                                Option.empty(),
+                                wanted.pullMode()),
+                        getSelf());
     }
 
     /** An unresolved address names an interface. */

@@ -1,0 +1,24 @@
+package io.zitipekko.actors.tunneler.sandbox;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a {@link Sandbox} runs.
+ *
+ * @param command the program and its arguments
+ * @param hiddenPaths existing files and folders, which appear empty. A hidden file becomes visible when a process outside
+ *     replaces it by a rename, so hide its folder, or do not renew it while the command runs
+ * @param hiddenVariables environment variables that the command does not get
+ */
+public record Job(List<String> command, List<Path> hiddenPaths, Set<String> hiddenVariables) {
+    public Job {
+        command = List.copyOf(command);
+        hiddenPaths = List.copyOf(hiddenPaths);
+        hiddenVariables = Set.copyOf(hiddenVariables);
+        if (command.isEmpty()) {
+            throw new IllegalArgumentException("the command is empty (expected: a program and its arguments)");
+        }
+    }
+}

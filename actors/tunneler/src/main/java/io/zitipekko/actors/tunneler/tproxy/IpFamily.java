@@ -1,0 +1,37 @@
+package io.zitipekko.actors.tunneler.tproxy;
+
+import io.zitipekko.transport.linux.LibC;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+
+/** An IP version, with the names that Linux and its tools have for it. */
+public enum IpFamily {
+    V4(LibC.AF_INET, "ip", "-4", "127.0.0.1"),
+    V6(LibC.AF_INET6, "ip6", "-6", "::1");
+
+    final int domain;
+    final String nft;
+    final String ipOption;
+    final String loopback;
+
+    IpFamily(int domain, String nft, String ipOption, String loopback) {
+        this.domain = domain;
+        this.nft = nft;
+        this.ipOption = ipOption;
+        this.loopback = loopback;
+    }
+
+    static IpFamily of(InetAddress address) {
+        return address instanceof Inet4Address ? V4 : V6;
+    }
+
+    InetAddress loopbackAddress() {
+        return new InetSocketAddress(loopback, 0).getAddress();
+    }
+
+    /** The nftables statement that hands a packet to the listener at this port of the loopback address. */
+    public String tproxy(int port) {
+        return "tproxy " + nft + " to " + (this == V4 ? loopback : "[" + loopback + "]") + ":" + port + " accept";
+    }
+}

@@ -1,0 +1,108 @@
+package io.zitipekko.actors.tunneler.tproxy;
+
+import static io.zitipekko.actors.tunneler.tproxy.Marks.ARRIVED;
+import static io.zitipekko.actors.tunneler.tproxy.Marks.LOOPED;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The policy routing that interception needs, in the words of {@code ip}. It uses tables of its own, and no address. */
+final class RoutingPlan {
+    /** Delivers everything to this machine. Only marked packets get here. */
+    private static final int MARKED = 31_280;
+    /** Source addresses of hosted services. */
+    private static final int SOURCES = 31_281;
+    /** Without any route, {@code connect} would fail before nftables sees a packet. */
+    private static final int LAST_RESORT = 31_282;
+
+    private static final List<Integer> TABLES = List.of(MARKED, SOURCES, LAST_RESORT);
+
+    /**
+     * Removes all that a tunneler may have left. A shell function: {@code $1} is {@code ip}, and {@code $2} is
+     * {@code nft}. The table goes first, so that nothing is marked without a route.
+     */
+    static final String SWEEP =
+            """
+            sweep() {
+              "$2" delete table %s
+              for family in -4 -6; do
+                while "$1" $family rule del fwmark %d; do :; done
+                for table in %d %d %d; do
+                  while "$1" $family rule del table $table; do :; done
+                  "$1" $family route flush table $table
+                done
+              done
+              return 0
+            } >/dev/null 2>&1
+            """
+                    .formatted(Ruleset.TABLE, ARRIVED, MARKED, SOURCES, LAST_RESORT);
+
+    /** Input for {@code ip -batch} that shows whether the plan is still in force. */
+    static final String SHOW = "rule show\nroute show table " + MARKED + "\n";
+
+    private RoutingPlan() {}
+
+    /** Commands with {@code %s} in place of {@code add} or {@code del}. systemd-networkd spares the protocol 'kernel'. */
+    static Set<String> of(IpFamily family, Wanted wanted) {
+        Set<String> plan = new LinkedHashSet<>();
+        plan.add(route("default", MARKED));
+        // With src_valid_mark, which WireGuard sets, rp_filter looks up the way back with the mark, and as if from lo.
+        plan.add(rule(99, "iif lo fwmark " + ARRIVED + " lookup main"));
+        plan.add(rule(100, "fwmark " + ARRIVED + " lookup " + MARKED));
+        plan.add(rule(100, "fwmark " + LOOPED + " lookup " + MARKED));
+        plan.add(rule(101, "lookup " + SOURCES));
+        // The ports hide these routes from 'fib daddr type', and from ping.
+        plan.add(rule(32_800, "iif lo dport 1-65534 lookup " + LAST_RESORT));
+        // The route makes this machine answer ARP. For a whole network it would cut off that network's real hosts.
+        wanted.hostSources().stream()
+                .filter(source -> source.isSingle() && source.family() == family)
+                .forEach(source -> plan.add(route(source.toString(), SOURCES)));
+        List<Subnet> networks = new ArrayList<>(wanted.pool());
+        networks.addAll(wanted.hostSources());
+        wanted.entries().forEach(entry -> networks.add(entry.network()));
+        for (Subnet network : Subnet.outermost(family, networks)) {
+            plan.add(route(network + " src " + family.loopback, LAST_RESORT));
+        }
+        return plan;
+    }
+
+    /**
+     * The routes that share addresses with the pool.
+     *
+     * @param routes the output of {@code ip -oneline route show table all}
+     */
+    static List<String> collisions(Subnet pool, String routes) {
+        return routes.lines()
+                .filter(line -> TABLES.stream().noneMatch(table -> line.contains(" table " + table + " ")))
+                .filter(line -> collides(pool, line.replaceFirst("^[a-z]+ (?=[0-9a-f:]+[.:])", "")))
+                .map(String::strip)
+                .toList();
+    }
+
+    /** Whether a line that {@link #SHOW} prints is part of the plan. */
+    static boolean isOurs(String line) {
+        return line.startsWith("local ")
+                || line.contains("fwmark 0x" + Integer.toHexString(ARRIVED) + " ")
+                || TABLES.stream().anyMatch(table -> line.contains("lookup " + table));
+    }
+
+    private static boolean collides(Subnet pool, String route) {
+        String destination = route.split(" ", 2)[0];
+        if (!destination.matches("[0-9a-f]*[.:][0-9a-f.:/]*")) {
+            return false;
+        }
+        Subnet routed = Subnet.parse(destination);
+        // VPNs replace the default route by a few very wide ones.
+        return pool.contains(routed) || routed.prefix() >= 8 && routed.contains(pool);
+    }
+
+    private static String rule(int priority, String rule) {
+        return "rule %s pref " + priority + " " + rule + " protocol kernel";
+    }
+
+    private static String route(String destination, int table) {
+        return "route %s local " + destination + " dev lo table " + table + " proto kernel";
+    }
+}

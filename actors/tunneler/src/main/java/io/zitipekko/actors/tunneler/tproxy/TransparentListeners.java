@@ -1,0 +1,166 @@
+package io.zitipekko.actors.tunneler.tproxy;
+
+import io.zitipekko.transport.eventloop.EventLoopConfigurator;
+import io.zitipekko.transport.eventloop.KeepAlive;
+import io.zitipekko.transport.linux.Descriptors;
+import io.zitipekko.transport.linux.LibC;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.io.Inet;
+import org.apache.pekko.io.TcpSO;
+import org.apache.pekko.stream.ActorAttributes;
+import org.apache.pekko.stream.BoundedSourceQueue;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.SharedKillSwitch;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.Tcp;
+
+/** One TCP and one UDP listener for each family, to which TPROXY rules divert traffic. If one ends, all do. */
+public final class TransparentListeners {
+    private static final int BACKLOG = 4096;
+    private static final int MOST_QUEUED_DATAGRAMS = 256;
+
+    /** Where intercepted traffic goes. Each sink is materialized once, and runs on the event loop. */
+    public record Sinks(Sink<InterceptedConnection, ?> connections, Sink<InterceptedDatagram, ?> datagrams) {}
+
+    record Ports(int tcp, int udp) {}
+
+    private final SharedKillSwitch stop = KillSwitches.shared("tproxy");
+    private final CompletableFuture<Done> ended = new CompletableFuture<>();
+    private final List<TransparentUdp> udp = new ArrayList<>();
+    private final Map<IpFamily, Ports> ports = new EnumMap<>(IpFamily.class);
+
+    private TransparentListeners() {}
+
+    /**
+     * Takes over the sockets, and blocks until they listen on the loopback addresses.
+     *
+     * @param port 0 for any
+     */
+    public static TransparentListeners open(
+            ClassicActorSystemProvider system, List<TransparentSockets> families, int port, Sinks sinks) {
+        TransparentListeners listeners = new TransparentListeners();
+        try {
+            listeners.listen(system, families, port, sinks);
+            return listeners;
+        } catch (RuntimeException e) {
+            listeners.close();
+            throw e;
+        }
+    }
+
+    private void listen(ClassicActorSystemProvider system, List<TransparentSockets> families, int port, Sinks sinks) {
+        var eventLoop = ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER);
+        BoundedSourceQueue<InterceptedDatagram> datagrams = watched(
+                        Source.<InterceptedDatagram>queue(MOST_QUEUED_DATAGRAMS))
+                .to(sinks.datagrams())
+                .withAttributes(eventLoop)
+                .run(system);
+        Source<InterceptedConnection, NotUsed> connections = Source.empty();
+        List<CompletableFuture<?>> bound = new ArrayList<>();
+        for (TransparentSockets sockets : families) {
+            TransparentUdp receiver = new TransparentUdp(sockets, port);
+            udp.add(receiver);
+            receiver.start(datagrams);
+            CompletableFuture<InetSocketAddress> address = new CompletableFuture<>();
+            connections = connections.merge(watched(accept(system, sockets, port, address)));
+            bound.add(
+                    address.thenAccept(tcp -> listening(sockets.family(), new Ports(tcp.getPort(), receiver.port()))));
+        }
+        connections.to(sinks.connections()).withAttributes(eventLoop).run(system);
+        var unused = ended.whenComplete((done, failure) -> close());
+        bound.forEach(CompletableFuture::join);
+    }
+
+    private synchronized void listening(IpFamily family, Ports at) {
+        ports.put(family, at);
+    }
+
+    private static Source<InterceptedConnection, ?> accept(
+            ClassicActorSystemProvider system,
+            TransparentSockets sockets,
+            int port,
+            CompletableFuture<InetSocketAddress> address) {
+        List<Inet.SocketOption> options = List.of(new Adopt(sockets.tcp()), TcpSO.tcpNoDelay(true), KeepAlive.OPTION);
+        return Tcp.get(system.classicSystem())
+                .bind(sockets.family().loopback, port, BACKLOG, options, true, Optional.empty())
+                .mapMaterializedValue(binding -> binding.whenComplete((bound, failure) -> {
+                    if (failure == null) {
+                        address.complete(bound.localAddress());
+                    } else {
+                        address.completeExceptionally(failure);
+                    }
+                }))
+                // The local address of a diverted connection is its original destination.
+                .map(accepted ->
+                        new InterceptedConnection(accepted.remoteAddress(), accepted.localAddress(), accepted.flow()));
+    }
+
+    private <T, M> Source<T, M> watched(Source<T, M> source) {
+        return source.viaMat(stop.flow(), Keep.left()).watchTermination((value, end) -> {
+            var unused = end.whenComplete((done, failure) -> {
+                if (failure == null) {
+                    ended.complete(done);
+                } else {
+                    ended.completeExceptionally(failure);
+                }
+            });
+            return value;
+        });
+    }
+
+    synchronized Map<IpFamily, Ports> ports() {
+        return Collections.unmodifiableMap(new EnumMap<>(ports));
+    }
+
+    /** Datagrams that were dropped because the sink was too slow. */
+    public long droppedDatagrams() {
+        return udp.stream().mapToLong(TransparentUdp::dropped).sum();
+    }
+
+    /** Completes when the listeners are closed or a sink cancels, and fails if a listener or a sink does. */
+    public CompletionStage<Done> ended() {
+        return ended;
+    }
+
+    /** Accepted connections stay open. */
+    public void close() {
+        stop.shutdown();
+        udp.forEach(TransparentUdp::stop);
+    }
+
+    /** Puts our socket in the place of the one that Pekko has opened. */
+    private static final class Adopt extends Inet.AbstractSocketOption {
+        private final int socket;
+
+        Adopt(int socket) {
+            this.socket = socket;
+        }
+
+        @Override
+        public void beforeServerSocketBind(ServerSocket opened) {
+            try {
+                LibC.dup3(socket, Descriptors.of(opened.getChannel()), LibC.CLOEXEC);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } finally {
+                LibC.close(socket);
+            }
+        }
+    }
+}

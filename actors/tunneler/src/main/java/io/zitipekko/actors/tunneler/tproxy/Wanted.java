@@ -1,0 +1,62 @@
+package io.zitipekko.actors.tunneler.tproxy;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * All that the kernel should intercept. Entries may overlap.
+ *
+ * @param pool networks that are intercepted at all ports, for TCP and UDP
+ * @param exempt controllers, routers and upstream name servers, which are never intercepted
+ * @param lanInterfaces the interfaces whose neighbors may use this machine as their gateway to services
+ * @param hostSources addresses that this process may use as the source of its connections to servers
+ */
+public record Wanted(
+        List<Entry> entries,
+        List<Subnet> pool,
+        Set<InetSocketAddress> exempt,
+        List<String> lanInterfaces,
+        List<Subnet> hostSources) {
+    public static final Wanted NOTHING = new Wanted(List.of(), List.of(), Set.of(), List.of(), List.of());
+
+    public Wanted {
+        entries = List.copyOf(entries);
+        pool = List.copyOf(pool);
+        exempt = Set.copyOf(exempt);
+        lanInterfaces = List.copyOf(lanInterfaces);
+        hostSources = List.copyOf(hostSources);
+        for (String name : lanInterfaces) {
+            // The name becomes part of a rule.
+            if (!name.matches("[A-Za-z0-9_.@+-]{1,15}") || name.equals("lo")) {
+                throw new IllegalArgumentException("lanIf: '" + name + "' (expected: a LAN interface, such as eth1)");
+            }
+        }
+        for (InetSocketAddress address : exempt) {
+            if (address.isUnresolved()) {
+                throw new IllegalArgumentException("exempt address: " + address + " (expected: an IP address)");
+            }
+        }
+    }
+
+    /** What an entry intercepts. */
+    public enum Protocol {
+        TCP,
+        UDP
+    }
+
+    /**
+     * A range of ports in a network.
+     *
+     * @param sources only these senders are intercepted; empty for all
+     */
+    public record Entry(Subnet network, Protocol protocol, int lowPort, int highPort, List<Subnet> sources) {
+        public Entry {
+            sources = List.copyOf(sources);
+            if (lowPort < 0 || lowPort > highPort || highPort > 65_535) {
+                throw new IllegalArgumentException(
+                        "port range: " + lowPort + "-" + highPort + " (expected: ascending, from 0 to 65535)");
+            }
+        }
+    }
+}
