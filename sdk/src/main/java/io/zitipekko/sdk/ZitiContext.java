@@ -1,5 +1,6 @@
 package io.zitipekko.sdk;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.Credentials;
@@ -9,6 +10,7 @@ import io.zitipekko.sdk.device.PostureReporter;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.Dialer;
 import io.zitipekko.sdk.dial.OutgoingConnection;
+import io.zitipekko.sdk.dial.RouteTrace;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.IncomingConnection;
@@ -547,6 +549,25 @@ public final class ZitiContext {
     public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> outgoingDatagrams(
             String service, DialOptions dialOptions) {
         return dialer.outgoingDatagrams(service, dialOptions);
+    }
+
+    /**
+     * Dials a service in order to measure the hops of its circuit. The host sees a connection without data.
+     *
+     * @return fails like {@link #outgoingConnection(String, DialOptions)}
+     */
+    public CompletionStage<RouteTrace> trace(String service, DialOptions dialOptions) {
+        return dialer.trace(service, dialOptions);
+    }
+
+    /**
+     * Reads from a controller's client API as this identity.
+     *
+     * @param path below {@code /edge/client/v1/}, with an encoded query
+     * @return the {@code data} of the answer; fails when no controller can answer
+     */
+    public CompletionStage<JsonNode> get(String path) {
+        return keeper.session().thenCompose(session -> client.get("/" + path, session.token()));
     }
 
     /** Hosts a service with {@link BindOptions#DEFAULTS}, see {@link #bind(String, BindOptions)}. */

@@ -36,7 +36,7 @@ public record ClientContext(ApiContext api, SessionServices sessions, FabricDire
      *
      * @throws io.zitipekko.api.http.answer.ApiError 401 if the session ended after the request was admitted
      */
-    AuthenticatedSession session(RequestContext request) {
+    public AuthenticatedSession session(RequestContext request) {
         Caller caller = request.requireCaller();
         return caller.byToken().isPresent()
                 ? sessions.tokenSessions()

@@ -84,7 +84,9 @@ final class SessionRoutes {
                         "identity " + request.requireCaller().identityId(),
                         request.peer().remoteAddress(),
                         type + " service " + (service.length() > EntityId.MAX_LENGTH ? "(too long)" : service),
-                        reason));
+                        reason,
+                        request.requireCaller().identityId().value(),
+                        service));
     }
 
     private ApiResponse answer(ServiceSessionResult result, String service, boolean stored) {

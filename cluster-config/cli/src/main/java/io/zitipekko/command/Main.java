@@ -8,6 +8,9 @@ import io.zitipekko.command.cluster.OpsCommand;
 import io.zitipekko.command.create.CreateFileCommand;
 import io.zitipekko.command.edge.DeleteEntities;
 import io.zitipekko.command.edge.EdgeCommand;
+import io.zitipekko.command.edge.diagnosis.ExplainCommand;
+import io.zitipekko.command.edge.diagnosis.PingCommand;
+import io.zitipekko.command.edge.diagnosis.StatusCommand;
 import io.zitipekko.command.edge.list.ListEntities;
 import io.zitipekko.command.edge.login.SessionOptions;
 import io.zitipekko.command.fleet.FabricCommand;
@@ -52,6 +55,9 @@ import picocli.CommandLine.Command;
     Shortcuts.Run.class,
     ProxyCommand.class,
     HostCommand.class,
+    ExplainCommand.class,
+    PingCommand.class,
+    StatusCommand.class,
     AgentCommand.class,
     OpsCommand.class,
     BenchCommand.class,
@@ -123,6 +129,8 @@ public final class Main {
         List<String> command = Shortcuts.usual(args);
         return ADMINISTRATION.contains(command.get(0))
                 || command.get(0).equals("enroll")
+                || (Set.of("explain", "ping", "status").contains(command.get(0))
+                        && Arrays.stream(args).noneMatch(word -> word.matches("(-i|--identity).*")))
                 || command.equals(List.of("router", "enroll"));
     }
 

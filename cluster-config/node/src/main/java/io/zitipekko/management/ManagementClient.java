@@ -190,6 +190,12 @@ public final class ManagementClient {
         return send("GET", base + path, null);
     }
 
+    /** Like {@link #get}, but a missing node if there is no such entity or operation. */
+    public JsonNode getIfPresent(String path) {
+        return exchange("GET", MANAGEMENT + path, null, "application/json", Set.of(MISSING))
+                .path("data");
+    }
+
     public JsonNode create(String collection, ObjectNode body) {
         return send("POST", base + collection, body);
     }

@@ -57,7 +57,7 @@ public final class Dialer {
     /** Routers receive new policies and posture data with a short delay. */
     private static final Executor A_MOMENT_LATER = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
 
-    private record Dialed(OutgoingConnection connection, OpenConnection open) {}
+    private record Dialed(OutgoingConnection connection, OpenConnection open, EdgeChannel channel) {}
 
     /** @param session permission to dial; empty when the router checks the permission itself */
     private record Route(EdgeChannel channel, ApiSession apiSession, Optional<ServiceSession> session) {}
@@ -95,6 +95,12 @@ public final class Dialer {
             String service, DialOptions options, Framing framing) {
         return EdgeConnectionFlow.of(framing, () -> dial(service, options, true), Dialed::open)
                 .mapMaterializedValue(dialed -> dialed.thenApply(Dialed::connection));
+    }
+
+    /** Dials in data mode, where the router passes trace requests on. */
+    public CompletionStage<RouteTrace> trace(String service, DialOptions options) {
+        return dial(service, options.withOwnFlowControl(false), true)
+                .thenApply(dialed -> new RouteTrace(dialed.channel(), dialed.open()));
     }
 
     private CompletionStage<Dialed> dial(String name, DialOptions options, boolean mayRetry) {
@@ -301,7 +307,7 @@ public final class Dialer {
                 keys != null,
                 connection instanceof CircuitConnection);
         if (keys == null) {
-            return new Dialed(info, new OpenConnection(connection, null));
+            return new Dialed(info, new OpenConnection(connection, null), channel);
         }
         byte[] hostKey = headers.bytes(EdgeHeader.PUBLIC_KEY).orElse(null);
         if (hostKey == null) {
@@ -313,7 +319,7 @@ public final class Dialer {
                     RetryHint.DEFAULT);
         }
         try {
-            return new Dialed(info, new OpenConnection(connection, keys.asDialer(hostKey)));
+            return new Dialed(info, new OpenConnection(connection, keys.asDialer(hostKey)), channel);
         } catch (RuntimeException e) {
             connection.close("the host's public key was refused");
             throw e;

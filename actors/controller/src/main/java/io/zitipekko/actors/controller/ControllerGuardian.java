@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.diagnosis.Diagnosis;
 import io.zitipekko.actors.controller.directory.ControlAddresses;
 import io.zitipekko.actors.controller.directory.NetworkKeys;
 import io.zitipekko.actors.controller.directory.OwnEntry;
@@ -59,10 +60,12 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
      * A running controller.
      *
      * @param context for the controller's APIs
+     * @param diagnosis explains failed dials for the APIs
      * @param control handles control connections; the owner of the ports must bind it
      * @param stuck completes with the name of a part that takes no messages any more; only the end of the process stops it
      */
-    public record Running(ControllerContext context, TlsServerProtocol control, CompletionStage<String> stuck) {}
+    public record Running(
+            ControllerContext context, Diagnosis diagnosis, TlsServerProtocol control, CompletionStage<String> stuck) {}
 
     /**
      * A model that is ready for use.
@@ -156,8 +159,10 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             TlsServerProtocol control = fabric.acceptor().protocol(system);
             settings.fleet().ifPresent(fleet -> getContext()
                     .spawn(FleetHost.create(fleet, settings, model, cluster, control, fabric.invitation()), "fleet"));
+            Diagnosis diagnosis = new Diagnosis(settings, model, cluster, fabric, sessions.identities(), events, clock);
             Running running = new Running(
                     new ControllerContext(settings, model, cluster, fabric.directory(), sessions, oidc, events, clock),
+                    diagnosis,
                     control,
                     watchParts(sessions.identities().supervisor()));
             fabric.ready().thenRun(() -> started.complete(running));

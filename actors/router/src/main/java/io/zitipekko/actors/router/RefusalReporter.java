@@ -61,16 +61,29 @@ public final class RefusalReporter {
         refused(door, LogSubject.NONE, who, from, what, reason);
     }
 
+    /** Records a refusal that is not about a service. */
+    public void refused(RequestKind door, LogSubject about, String who, String from, String what, String reason) {
+        refused(door, about, Map.of(), who, from, what, reason);
+    }
+
     /**
      * Records a refusal.
      *
      * @param about the fields of the log line
+     * @param related the ids of the {@code identity} and the {@code service}, if both are known
      * @param who the subject, as far as it is proved or claimed, e.g. {@code identity x}
      * @param from the peer's address, {@code host:port}
      * @param what the refused request
      * @param reason must not contain a secret
      */
-    public void refused(RequestKind door, LogSubject about, String who, String from, String what, String reason) {
+    public void refused(
+            RequestKind door,
+            LogSubject about,
+            Map<String, String> related,
+            String who,
+            String from,
+            String what,
+            String reason) {
         counts.merge(door, 1L, Long::sum);
         Instant now = clock.instant();
         String name = door.name().toLowerCase(Locale.ROOT);
@@ -95,6 +108,7 @@ public final class RefusalReporter {
                 .setTimestamp(now.toEpochMilli())
                 .setSeverity("warning")
                 .setMessage(name + " refused: " + PlainText.of(reason) + others)
+                .putAllRelatedEntities(related)
                 .addDetails("who: " + PlainText.of(who))
                 .addDetails("from: " + from)
                 .addDetails("what: " + PlainText.of(what))

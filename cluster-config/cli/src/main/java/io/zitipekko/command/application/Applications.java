@@ -16,17 +16,34 @@ import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Common part of {@code proxy} and {@code host}: a logged-in identity with its own actor system. */
-record Applications(ActorSystem<Void> system, ZitiContext ziti) {
+public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
     static Applications connect(Path identity) {
         return connect(identity, new CredentialOptions());
     }
 
     /** @param proof log-in options, in addition to the identity's certificate or in place of it */
     static Applications connect(Path identity, CredentialOptions proof) {
+        return connect(identity, proof, true);
+    }
+
+    /** Logs in for one task, and out after it. Fails at once without a controller, and leaves the file as it is. */
+    public static <T> T once(Path identity, CredentialOptions proof, Function<ZitiContext, T> task) {
+        Applications app = connect(identity, proof, false);
+        try {
+            return task.apply(app.ziti());
+        } finally {
+            Foreground.await(app.ziti().close().whenComplete((done, failure) -> app.system()
+                    .terminate()));
+        }
+    }
+
+    private static Applications connect(Path identity, CredentialOptions proof, boolean lasting) {
         ZitiIdentityFile file;
         try {
             file = ZitiIdentityFile.read(identity);
@@ -47,6 +64,14 @@ record Applications(ActorSystem<Void> system, ZitiContext ziti) {
         ZitiOptions options = ZitiOptions.DEFAULTS.withLogin(proof.login(url, tls));
         ActorSystem<Void> system = TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));
         try {
+            if (!lasting) {
+                return new Applications(
+                        system,
+                        Foreground.await(CompletableFuture.completedStage(credentials)
+                                .thenCompose(given -> given.isPresent()
+                                        ? ZitiContext.connect(system, file, given.get(), options)
+                                        : ZitiContext.connect(system, file, options))));
+            }
             return new Applications(
                     system,
                     Foreground.await(

@@ -55,10 +55,7 @@ public abstract class Change implements Runnable {
      * @throws CommandFailure when there is nothing to change
      */
     protected void complete(ObjectNode fields) {
-        if (!newName.isEmpty()) {
-            fields.put("name", newName);
-        }
-        tags.addTo(fields);
+        addNameAndTags(fields);
         if (fields.isEmpty()) {
             throw new CommandFailure("nothing to update: see --help for the options");
         }
@@ -74,5 +71,12 @@ public abstract class Change implements Runnable {
                 json.isRequested()
                         ? answer.toPrettyString()
                         : "changed " + Creation.one(collection) + " " + TerminalText.line(entity));
+    }
+
+    protected void addNameAndTags(ObjectNode fields) {
+        if (!newName.isEmpty()) {
+            fields.put("name", newName);
+        }
+        tags.addTo(fields);
     }
 }

@@ -24,7 +24,8 @@ abstract class CreatePolicy extends Creation.Tagged {
         for (PolicyRoles each : roles) {
             each.addToNew(body, client);
         }
-        create(collection, body.put("name", named.name).put("semantic", semantic));
+        String id = create(collection, body.put("name", named.name).put("semantic", semantic));
+        PolicyRoles.warnIfIdle(client, collection, id, roles);
     }
 
     @Command(

@@ -4,6 +4,7 @@ import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.application.EnrollCommand;
 import io.zitipekko.command.edge.access.CaCommands;
 import io.zitipekko.command.edge.access.EnrollmentCommands;
+import io.zitipekko.command.edge.diagnosis.TracerouteCommand;
 import io.zitipekko.command.edge.list.ListEntities;
 import io.zitipekko.command.edge.login.LoginCommand;
 import io.zitipekko.command.edge.login.LogoutCommand;
@@ -29,7 +30,8 @@ import picocli.CommandLine.Command;
     DbCommand.class,
     ControllerVersion.class,
     QuickstartCommand.class,
-    PolicyAdvisorCommand.class
+    PolicyAdvisorCommand.class,
+    TracerouteCommand.class
 })
 public final class EdgeCommand {
     private EdgeCommand() {}

@@ -1,10 +1,15 @@
 package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.ProgramName;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +53,7 @@ final class PolicyAdvisorCommand {
                 JsonNode one = one(login, collection, entity);
                 JsonNode other = one(login, partners, partner);
                 explain();
-                print(login, collection, one, other);
+                print(login, collection, one, other, true);
                 return;
             }
             List<JsonNode> entities =
@@ -57,7 +62,7 @@ final class PolicyAdvisorCommand {
             for (JsonNode one : entities) {
                 List<JsonNode> others =
                         all(login, collection + "/" + one.path("id").asText() + "/" + partners);
-                others.forEach(other -> print(login, collection, one, other));
+                others.forEach(other -> print(login, collection, one, other, false));
                 if (others.isEmpty() && !json.isRequested()) {
                     System.out.println("ERROR: " + one.path("name").asText()
                             + "\n  - no service policy links it to any " + partners + "\n");
@@ -70,11 +75,14 @@ final class PolicyAdvisorCommand {
                 System.out.println(
                         """
                         STATUS: identity (its edge routers) -> service (its edge routers) Common Routers: (online/all) Dial: Y or N Bind: Y or N
+                        The server behind a host is tried only if you name both the identity and the service.
                         """);
             }
         }
 
-        private void print(Supplier<ManagementClient> login, String collection, JsonNode one, JsonNode other) {
+        /** @param trial whether the host gets a trial connection. A whole list must not connect to every server */
+        private void print(
+                Supplier<ManagementClient> login, String collection, JsonNode one, JsonNode other, boolean trial) {
             JsonNode identity = collection.equals(IDENTITIES) ? one : other;
             JsonNode service = collection.equals(IDENTITIES) ? other : one;
             JsonNode advice = login.get()
@@ -83,7 +91,16 @@ final class PolicyAdvisorCommand {
             if (json.isRequested()) {
                 json.printData(advice);
             } else {
-                System.out.println(result(advice, identity));
+                // OpenZiti's controllers lack this operation.
+                JsonNode steps = advice.path("isDialAllowed").asBoolean()
+                        ? login.get()
+                                .getIfPresent("diagnosis/explain?trial=" + trial + "&identity=id:"
+                                        + URLEncoder.encode(identity.path("id").asText(), StandardCharsets.UTF_8)
+                                        + "&service=id:"
+                                        + URLEncoder.encode(service.path("id").asText(), StandardCharsets.UTF_8))
+                                .path("steps")
+                        : MissingNode.getInstance();
+                System.out.println(result(advice, identity, steps));
             }
         }
 
@@ -107,7 +124,7 @@ final class PolicyAdvisorCommand {
     }
 
     /** The result with a line for each thing that is missing. */
-    private static String result(JsonNode advice, JsonNode identity) {
+    private static String result(JsonNode advice, JsonNode identity, JsonNode steps) {
         // The tunneler of a router has the router's id, and uses no other router.
         boolean tunneler = identity.at("/type/id").asText().equals("Router");
         boolean dial = advice.path("isDialAllowed").asBoolean();
@@ -147,10 +164,24 @@ final class PolicyAdvisorCommand {
         } else if (common > 0 && !reachable) {
             missing.add(tunneler ? "the router itself is offline" : "all common edge routers are offline");
         }
+        String status = missing.isEmpty() ? "OKAY " : "ERROR";
+        if (missing.isEmpty()) {
+            for (JsonNode step : steps) {
+                String result = step.path("result").asText();
+                if (!result.equals("ok")) {
+                    missing.add(PlainText.of(step.path("text").asText()));
+                    // A failed step is the last one.
+                    status = result.equals("failed") ? "ERROR" : "MAYBE";
+                }
+            }
+        }
+        if (dial && !missing.isEmpty()) {
+            missing.add("'" + ProgramName.typed() + " explain IDENTITY SERVICE' shows each step and the fix");
+        }
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
                 "%s: %s (%d) -> %s (%d) Common Routers: (%d/%d) Dial: %s Bind: %s ",
-                missing.isEmpty() ? "OKAY " : "ERROR",
+                status,
                 advice.path("identity").path("name").asText(),
                 ofIdentity,
                 advice.path("service").path("name").asText(),

@@ -1,7 +1,9 @@
 package io.zitipekko.command.edge;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.management.ManagementException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -38,6 +40,30 @@ public abstract class PolicyRoles {
     void addToNew(ObjectNode body, ManagementClient client) {
         body.putArray(field);
         addTo(body, client);
+    }
+
+    /** Warns of each side of a stored policy that selects nothing, which is usually a typo in a role attribute. */
+    public static void warnIfIdle(ManagementClient client, String policies, String id, PolicyRoles... sides) {
+        String policy = policies + "/" + id;
+        try {
+            JsonNode stored = client.get(policy);
+            for (PolicyRoles side : sides) {
+                JsonNode roles = stored.path(side.field);
+                boolean checks = side instanceof PostureChecks;
+                if ((checks && roles.isEmpty())
+                        || !client.list(policy + "/" + side.collection, "true limit 1")
+                                .path("data")
+                                .isEmpty()) {
+                    continue;
+                }
+                System.err.println("warning: the policy selects no " + side.collection.replace('-', ' ')
+                        + (checks ? ", so it checks no device: " : ", so it has no effect yet: ")
+                        + (roles.isEmpty() ? "it has no " + side.field : "none matches " + roles));
+            }
+        } catch (ManagementException e) {
+            // The policy is stored, so the command must not fail.
+            System.err.println("warning: cannot check what the policy selects: " + e.getMessage());
+        }
     }
 
     public static final class Identities extends PolicyRoles {

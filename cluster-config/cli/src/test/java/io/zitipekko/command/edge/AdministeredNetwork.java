@@ -18,7 +18,12 @@ final class AdministeredNetwork {
     private AdministeredNetwork() {}
 
     static LocalNetwork start(Path folder) {
-        NetworkHome home = new NetworkHome(folder.resolve("network"), FreePorts.neighbors(2), 1);
+        return start(folder, 1);
+    }
+
+    /** @param routers the number of routers that get a config file; none is started */
+    static LocalNetwork start(Path folder, int routers) {
+        NetworkHome home = new NetworkHome(folder.resolve("network"), FreePorts.neighbors(1 + routers), routers);
         LocalNetwork network = new LocalNetwork(home, Clock.systemUTC());
         try {
             home.prepare();

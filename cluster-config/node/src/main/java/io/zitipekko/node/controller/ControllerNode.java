@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.api.ControllerApi;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
+import io.zitipekko.api.diagnosis.DiagnosisRoutes;
 import io.zitipekko.api.fabric.ClusterMembership;
 import io.zitipekko.api.fabric.SnapshotRoutes;
 import io.zitipekko.api.http.ApiContext;
@@ -374,6 +375,9 @@ public final class ControllerNode {
                 c.events(),
                 c.clock());
         ClientContext client = new ClientContext(api, c.sessions(), c.fabric(), NetworkCa.of(settings));
+        List<ApiRoutes> others = others(web, metrics, api, snapshots);
+        others.addAll(
+                DiagnosisRoutes.routes(web.bindings(), controller.running().diagnosis(), client));
         LOG.debug("web server {} serves {}", web.name(), web.bindings());
         return TlsServerProtocol.https(
                 web.identity(),
@@ -384,7 +388,7 @@ public final class ControllerNode {
                         web.bindings(),
                         web.oidc().map(options -> oidc(web, options, c)),
                         member.map(ClusterMembership.class::cast),
-                        others(web, metrics, api, snapshots)));
+                        others));
     }
 
     private static List<ApiRoutes> others(

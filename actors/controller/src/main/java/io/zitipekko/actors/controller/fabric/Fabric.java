@@ -7,6 +7,7 @@ import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.apisession.DevicePosturePublisher;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
+import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
 import io.zitipekko.actors.controller.fabric.circuit.dial.DialCounts;
 import io.zitipekko.actors.controller.fabric.control.ControlAcceptor;
 import io.zitipekko.actors.controller.fabric.control.ControllerList;
@@ -47,12 +48,17 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  *
  * @param acceptor accepts routers' control channels
  * @param directory shows the connected routers, links, circuits and terminators, and takes commands
+ * @param trials finds out whether a dial would reach its host
  * @param ready completes when the other controllers have told what they know, or after some seconds. Before that the
  *     directory would show a network without routers
  * @param invitation tells routers where the cluster of their fleet is
  */
 public record Fabric(
-        ControlAcceptor acceptor, FabricDirectory directory, CompletionStage<Done> ready, Invitation invitation) {
+        ControlAcceptor acceptor,
+        FabricDirectory directory,
+        TrialDials trials,
+        CompletionStage<Done> ready,
+        Invitation invitation) {
 
     /**
      * Starts the fabric's actors as children of the caller. An actor that holds a channel is not restarted after a
@@ -137,6 +143,7 @@ public record Fabric(
                         connections,
                         links,
                         new ExpectedDataModel(state, signingKeys)),
+                new TrialDials(state),
                 state.others().ready(),
                 invitation);
     }

@@ -140,9 +140,7 @@ public final class CertificateLogin {
                     proved,
                     "the authentication policy of identity " + identity.id() + " does not allow certificate login");
         }
-        boolean expired = now.isAfter(leaf.getNotAfter().toInstant());
-        boolean early = now.isBefore(leaf.getNotBefore().toInstant());
-        if (early || expired && !policy.get().certAllowExpired()) {
+        if (!acceptsDates(policy.get(), leaf, now)) {
             return refused(
                     proved,
                     "the client certificate is only valid from "
@@ -150,6 +148,12 @@ public final class CertificateLogin {
                             + leaf.getNotAfter().toInstant());
         }
         return proved;
+    }
+
+    /** Whether the policy lets a certificate log in at this time. */
+    public static boolean acceptsDates(AuthPolicy policy, X509Certificate leaf, Instant now) {
+        return !now.isBefore(leaf.getNotBefore().toInstant())
+                && (policy.certAllowExpired() || !now.isAfter(leaf.getNotAfter().toInstant()));
     }
 
     private static LoginCheck refused(LoginCheck.Passed proved, String reason) {

@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
@@ -165,6 +166,13 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
                 .refused(
                         door,
                         line -> line.circuit(circuitId).about(this).service(service.orElse(null)),
+                        owner == null || service.isEmpty()
+                                ? Map.of()
+                                : Map.of(
+                                        "identity",
+                                        owner.identityId().value(),
+                                        "service",
+                                        service.get().value()),
                         owner == null ? "unauthenticated client" : described(owner),
                         channel.peer().remoteAddress(),
                         service.map(this::described).orElse("a service"),

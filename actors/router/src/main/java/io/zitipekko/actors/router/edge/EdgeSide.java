@@ -3,7 +3,9 @@ package io.zitipekko.actors.router.edge;
 import static java.util.Objects.requireNonNull;
 
 import io.zitipekko.actors.model.id.ApiSessionId;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.posture.DeviceReport;
 import io.zitipekko.actors.router.RefusalReporter;
 import io.zitipekko.actors.router.Registration;
 import io.zitipekko.actors.router.RouterSettings;
@@ -280,5 +282,17 @@ public final class EdgeSide implements AutoCloseable {
     public void close() {
         registrations.forEach(Registration::close);
         services.registry().all().forEach(connection -> connection.close("router is stopping"));
+    }
+
+    /** @param asked the id of an identity, and optionally a space and the id of one API session */
+    public List<DeviceReport> devices(String asked) {
+        String[] ids = asked.split(" ", 2);
+        return !EntityId.isPossible(ids[0])
+                ? List.of()
+                : services.access()
+                        .reports(
+                                new IdentityId(ids[0]),
+                                session -> ids.length == 1 || session.value().equals(ids[1]),
+                                channels().stream().flatMap(channel -> channel.session().stream()));
     }
 }

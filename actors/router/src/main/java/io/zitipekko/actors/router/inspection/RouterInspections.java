@@ -3,6 +3,7 @@ package io.zitipekko.actors.router.inspection;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.posture.DeviceReport;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.control.ControllerConnections;
 import io.zitipekko.actors.router.control.Inspections;
@@ -68,6 +69,10 @@ public final class RouterInspections {
                 .on("sdk-terminators", () -> terminators().toString())
                 .on("ert-terminators", () -> tunnelTerminators().toString())
                 .on("identity-connection-statuses", () -> identities().toString())
+                .onEach(
+                        DeviceReport.INSPECTION,
+                        asked -> edge.map(
+                                side -> CompletableFuture.completedStage(DeviceReport.write(side.devices(asked)))))
                 .on("router-data-model-index", () -> position().toString())
                 .on("router-controllers", () -> controllers(controllers.status())
                         .toString());

@@ -27,7 +27,10 @@ abstract class UpdatePolicy extends Change.Tagged {
         for (PolicyRoles each : roles) {
             each.addTo(body, client);
         }
-        change(client, collection, body);
+        complete(body);
+        String id = client.resolve(collection, entity);
+        send(client, collection, id, body);
+        PolicyRoles.warnIfIdle(client, collection, id, roles);
     }
 
     @Command(name = "service-policy", aliases = "sp", description = "Update a service policy.")

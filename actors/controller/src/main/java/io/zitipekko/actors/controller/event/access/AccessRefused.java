@@ -12,9 +12,24 @@ import java.time.Instant;
  * @param from the peer's address, {@code host:port}; empty when it is unknown here
  * @param object the requested resource
  * @param reason reason of the refusal, without secrets
+ * @param identityId the identity that asked for a service; otherwise empty
+ * @param serviceId the service, as it was requested; otherwise empty
  */
-public record AccessRefused(Instant at, RequestKind kind, String subject, String from, String object, String reason)
+public record AccessRefused(
+        Instant at,
+        RequestKind kind,
+        String subject,
+        String from,
+        String object,
+        String reason,
+        String identityId,
+        String serviceId)
         implements Event {
+
+    /** A refusal that is not about a service. */
+    public AccessRefused(Instant at, RequestKind kind, String subject, String from, String object, String reason) {
+        this(at, kind, subject, from, object, reason, "", "");
+    }
     /** The kinds of requests. */
     public enum RequestKind {
         /** A connection, during its TLS handshake, before any protocol starts. */

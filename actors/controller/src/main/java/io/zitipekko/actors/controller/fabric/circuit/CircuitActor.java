@@ -29,7 +29,6 @@ import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteResult;
 import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.transport.edge.EdgeErrorCode;
-import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.trace.Span;
@@ -410,7 +409,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         Terminator terminator = plan().terminator();
         PeerData peerData =
                 PeerData.ofBytes(terminator.peerData()).merge(strategyData).merge(egressData);
-        if (dial.service().encryptionRequired() && !peerData.has(EdgeHeader.PUBLIC_KEY)) {
+        if (dial.lacksKey(peerData)) {
             return fail(
                     EdgeErrorCode.ENCRYPTION_DATA_MISSING,
                     RetryHint.START_OVER,

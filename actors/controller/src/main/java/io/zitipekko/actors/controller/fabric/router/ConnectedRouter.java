@@ -175,6 +175,8 @@ public final class ConnectedRouter {
                 parties.identity().map(identity -> "identity " + identity).orElse("router " + id()),
                 remoteAddress(),
                 use + " service " + (parties.service().isEmpty() ? "(unknown)" : parties.service()),
-                reason + " (at router " + id() + ")");
+                reason + " (at router " + id() + ")",
+                parties.identity().map(identity -> identity.value()).orElse(""),
+                parties.service());
     }
 }

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +86,17 @@ public final class DevicePostures {
         DeviceState device = known == null ? SILENT : known.device();
         Instant atLogIn = session.access().map(AccessToken::totpAt).orElse(null);
         return atLogIn == null ? device : device.withPassedMfaAt(later(device.passedMfaAt(), atLogIn));
+    }
+
+    /** The states of these sessions of an identity, the latest first. */
+    Stream<DeviceState> remembered(IdentityId identity, Predicate<ApiSessionId> wanted) {
+        return !byIdentity.containsKey(identity)
+                ? Stream.empty()
+                : devices.entrySet().stream()
+                        .filter(device -> device.getValue().identity().equals(identity) && wanted.test(device.getKey()))
+                        .map(Map.Entry::getValue)
+                        .sorted(Comparator.comparing(Known::heardAt).reversed())
+                        .map(Known::device);
     }
 
     Outcome answered(EdgeSession session, PostureResponses responses) {

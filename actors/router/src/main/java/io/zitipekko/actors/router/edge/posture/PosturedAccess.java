@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.posture.DeviceReport;
 import io.zitipekko.actors.model.posture.PostureRule;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.router.datamodel.RouterDataModel.Access;
@@ -19,10 +20,12 @@ import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.slf4j.Logger;
@@ -83,6 +86,28 @@ public final class PosturedAccess implements ServiceAccess {
     /** The present state of the session's device. */
     public Posture posture(EdgeSession session) {
         return new Posture(devices.device(session), clock.instant());
+    }
+
+    /**
+     * What this router knows of an identity's devices: the connected ones, then the others, the latest first.
+     *
+     * @param connected the sessions with a channel
+     */
+    public List<DeviceReport> reports(
+            IdentityId identity, Predicate<ApiSessionId> wanted, Stream<EdgeSession> connected) {
+        Stream<DeviceReport> present = connected
+                .filter(session -> session.kind() == EdgeSession.Kind.OIDC
+                        && session.identityId().equals(identity)
+                        && wanted.test(session.apiSessionId()))
+                .map(session -> new DeviceReport(true, devices.device(session)))
+                .distinct();
+        return Stream.concat(
+                        present,
+                        devices.remembered(identity, wanted)
+                                .limit(DeviceReport.MOST)
+                                .map(state -> new DeviceReport(false, state)))
+                .limit(DeviceReport.MOST)
+                .toList();
     }
 
     private void tell(PostureGuard.Command command) {

@@ -28,7 +28,6 @@ import io.zitipekko.transport.control.proto.CircuitRequest;
 import io.zitipekko.transport.control.proto.edge.CreateCircuitRequest;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Request;
 import io.zitipekko.transport.edge.EdgeErrorCode;
-import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.util.Optional;
@@ -98,8 +97,7 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
                                 "content type " + request.contentType() + " is not a circuit request");
                 };
         if (verdict instanceof Admitted admitted
-                && admitted.dial().service().encryptionRequired()
-                && !admitted.dial().clientData().has(EdgeHeader.PUBLIC_KEY)) {
+                && admitted.dial().lacksKey(admitted.dial().clientData())) {
             return new Refused(
                             EdgeErrorCode.ENCRYPTION_DATA_MISSING,
                             RetryHint.START_OVER,
@@ -108,6 +106,39 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
                     .of(admitted.dial().parties());
         }
         return verdict;
+    }
+
+    /** Decides a trial dial, which has no session. The caller must have checked the identity's login and posture. */
+    public static Verdict forTrial(
+            ModelView view, RouterId routerId, Identity dialer, Service service, String instanceId, PeerData data) {
+        Optional<EdgeRouter> router = view.get(EdgeRouters.TYPE, routerId).filter(EdgeRouter::trusted);
+        if (router.isEmpty()) {
+            return new Refused(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, "unknown router " + routerId);
+        }
+        if (dialer.id().value().equals(routerId.value())) {
+            return forTunneler(
+                    view,
+                    router.get(),
+                    CreateTunnelCircuitV2Request.newBuilder()
+                            .setServiceName(service.name())
+                            .setTerminatorInstanceId(instanceId)
+                            .putAllPeerData(data.values())
+                            .build());
+        }
+        if (!view.policies().allows(dialer.id(), service.id(), PolicyType.DIAL)
+                || !view.policies().mayUse(dialer.id(), service.id(), routerId)) {
+            return new Refused(EdgeErrorCode.ACCESS_DENIED, RetryHint.DEFAULT, "no policies provide access");
+        }
+        String id = dialer.id().value();
+        return new Admitted(new CircuitDial(
+                service,
+                instanceId,
+                naming(data, dialer),
+                id,
+                id,
+                Optional.of(dialer.id()),
+                Optional.empty(),
+                Optional.empty()));
     }
 
     private Verdict forSession(

@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.policy.StoredAccess;
 import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.logging.LogSubject;
 import io.zitipekko.transport.xgress.CircuitId;
@@ -38,6 +39,11 @@ public record CircuitDial(
 
     public Parties parties() {
         return new Parties(identity, service.id().value());
+    }
+
+    /** Whether the service requires encryption, but this data from one of the ends has no public key. */
+    public boolean lacksKey(PeerData ofEnd) {
+        return service.encryptionRequired() && !ofEnd.has(EdgeHeader.PUBLIC_KEY);
     }
 
     /** The service as the client addressed it: {@code instance@service} or {@code service}. */

@@ -1,0 +1,291 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.fabric.TerminatorEvent;
+import io.zitipekko.actors.controller.fabric.Fabric;
+import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
+import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
+import io.zitipekko.actors.controller.fabric.path.Path;
+import io.zitipekko.actors.controller.identity.IdentityStatus;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
+import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.ApiSessionId;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.PostureAccess;
+import io.zitipekko.actors.model.posture.DeviceReport;
+import io.zitipekko.actors.model.type.ApiSessions;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers why a dial fails and what is unhealthy. One for each controller. Changes nothing in the network. Thread-safe. */
+public final class Diagnosis {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Diagnosis.class);
+
+    /** Limit on the routers that one question is asked at, or finds paths from. */
+    private static final int MOST_ROUTERS = 16;
+
+    private static final Duration POSTURE_TIMEOUT = Duration.ofMillis(1500);
+
+    /** @param latency of the link that leads to the router; null for the first router, and before it is measured */
+    public record Hop(String router, @Nullable Duration latency) {}
+
+    /** @param hops the first router only if there is a {@code problem} */
+    public record Way(List<Hop> hops, String host, String problem) {}
+
+    private final ControllerSettings settings;
+    private final Model model;
+    private final ControllerCluster cluster;
+    private final FabricDirectory fabric;
+    private final TrialDials trials;
+    private final LiveIdentities identities;
+    private final InstantSource clock;
+    private final TrialQuota quota;
+    private final Certificates certificates;
+    private final RecentRefusals refusals;
+
+    /** A host that loses its right leaves no other trace, and the fix must name it. */
+    private final Map<ServiceId, IdentityId> lastHosts = new ConcurrentHashMap<>();
+
+    public Diagnosis(
+            ControllerSettings settings,
+            Model model,
+            ControllerCluster cluster,
+            Fabric fabric,
+            LiveIdentities identities,
+            EventBus events,
+            InstantSource clock) {
+        this.settings = settings;
+        this.model = model;
+        this.cluster = cluster;
+        this.fabric = fabric.directory();
+        this.trials = fabric.trials();
+        this.identities = identities;
+        this.clock = clock;
+        this.quota = new TrialQuota(clock);
+        this.certificates = new Certificates(settings);
+        this.refusals = new RecentRefusals(model);
+        events.subscribe(refusals::on);
+        events.subscribe(TerminatorEvent.class, event -> remember(event.terminator()));
+    }
+
+    private void remember(Terminator terminator) {
+        ModelView view = model.view();
+        IdentityId host = terminator.hostId();
+        if (host != null
+                && lastHosts.put(terminator.serviceId(), host) == null
+                && lastHosts.size() > 2 * view.count(Services.TYPE)) {
+            lastHosts.keySet().removeIf(service -> view.get(Services.TYPE, service)
+                    .isEmpty());
+        }
+    }
+
+    public RecentRefusals refusals() {
+        return refusals;
+    }
+
+    /** @param limit limit on the problems that each section lists */
+    public Health health(int limit) {
+        ModelView view = model.view();
+        return new Health(
+                Health.controllers(cluster, limit),
+                Health.routers(view, fabric, limit),
+                Health.services(view, fabric, limit),
+                certificates.look(view, clock.instant(), limit));
+    }
+
+    /** Finds an entity as commands name it: {@code id:ID}, {@code name:NAME}, a name or an id. */
+    public static <E extends Entity> Optional<E> find(
+            ModelView view, EntityType<E> type, EntityType.Key<E> byName, String named) {
+        String id = named.replaceFirst("^id:", "");
+        return view.find(type, byName, named)
+                .filter(any -> id.equals(named))
+                .or(() -> EntityId.isPossible(id) ? view.get(type, type.idOf().apply(id)) : Optional.empty())
+                .or(() -> view.find(type, byName, named.replaceFirst("^name:", "")));
+    }
+
+    /** Walks the way from an identity to a service, up to the first fault. */
+    public CompletionStage<Answer> explain(Question question) {
+        return identities
+                .status(question.identity().id())
+                .thenCompose(status -> walk(question, status))
+                .thenApply(answer -> question.ownSession().isEmpty()
+                        ? answer
+                        : new Answer(answer.steps().stream().map(Step::redacted).toList(), answer.appData()));
+    }
+
+    private CompletionStage<Answer> walk(Question question, IdentityStatus status) {
+        ModelView view = model.view();
+        Instant now = clock.instant();
+        Identity identity = question.identity();
+        boolean own = question.ownSession().isPresent();
+        List<Step> steps = new ArrayList<>(
+                own
+                        ? Stream.of(Step.Kind.ENROLLMENT, Step.Kind.LOGIN, Step.Kind.MFA)
+                                .map(kind -> kind.ok(""))
+                                .toList()
+                        : new LoginSteps(view, identity, !status.routers().isEmpty(), now).all());
+        Optional<Service> found = find(view, Services.TYPE, Services.BY_NAME, question.service())
+                .filter(known -> !known.fabricOnly())
+                .filter(known -> !own || view.policies().allows(identity.id(), known.id(), PolicyType.DIAL));
+        if (found.isEmpty()) {
+            String text = "service " + Names.quoted(PlainText.of(question.service())) + " does not exist";
+            add(steps, () -> Step.Kind.DIAL_POLICY
+                    .failed(text)
+                    .own(text + ", or no policy lets you dial it")
+                    .fix("See the services:", "edge list services"));
+            return CompletableFuture.completedStage(new Answer(steps, Map.of()));
+        }
+        Service service = found.get();
+        PolicySteps policies = new PolicySteps(
+                view,
+                fabric,
+                service,
+                Optional.ofNullable(lastHosts.get(service.id())).flatMap(id -> view.get(Identities.TYPE, id)),
+                now);
+        if (!add(steps, () -> policies.dial(identity))) {
+            return CompletableFuture.completedStage(new Answer(steps, Map.of()));
+        }
+        // A client uses a router that it is connected to, if that one may be used.
+        List<RouterId> usable = policies.usable(identity);
+        List<RouterId> connected =
+                usable.stream().filter(status.routers()::contains).toList();
+        List<RouterId> ingresses = (connected.isEmpty() ? usable : connected)
+                .stream().limit(MOST_ROUTERS).toList();
+        Map<String, String> appData = DialTarget.of(view, identity, service, Optional.empty(), question.address())
+                .appData();
+        return posture(view, question, service, status, Stream.concat(connected.stream(), usable.stream()))
+                .thenCompose(posture -> {
+                    steps.addAll(posture);
+                    boolean mayDial = Step.Result.of(steps) == Step.Result.OK;
+                    // A user learns about hosts only with a device that passes.
+                    boolean goesOn = (mayDial || !own)
+                            && add(steps, () -> policies.routers(Step.Kind.ROUTERS, identity))
+                            && add(steps, policies::bind)
+                            && add(steps, () -> policies.host(identity, question.instance()));
+                    return goesOn
+                            ? new RouteSteps(view, fabric, trials, quota, question, service).from(ingresses, mayDial)
+                            : CompletableFuture.completedStage(List.<Step>of());
+                })
+                .thenApply(last ->
+                        new Answer(Stream.concat(steps.stream(), last.stream()).toList(), appData));
+    }
+
+    /** Takes the next step unless one has failed. Returns whether the way goes on after it. */
+    private static boolean add(List<Step> steps, Supplier<Step> next) {
+        if (Step.Result.of(steps) != Step.Result.FAILED) {
+            steps.add(next.get());
+        }
+        return Step.Result.of(steps) != Step.Result.FAILED;
+    }
+
+    private CompletionStage<List<Step>> posture(
+            ModelView view, Question question, Service service, IdentityStatus status, Stream<RouterId> routers) {
+        Identity identity = question.identity();
+        if (view.policies().allowsUnchecked(identity.id(), service.id(), PolicyType.DIAL)) {
+            return CompletableFuture.completedStage(
+                    List.of(Step.Kind.POSTURE.ok("no check is required").open()));
+        }
+        Optional<ApiSessionId> only =
+                question.ownSession().map(session -> session.session().id());
+        List<DeviceReport> known = new ArrayList<>();
+        view.findAll(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, identity.id()).stream()
+                .filter(session -> only.map(session.id()::equals).orElse(!session.forManagement()))
+                .sorted(Comparator.comparing(identities.snapshots()::lastUsed).reversed())
+                .limit(DeviceReport.MOST)
+                .forEach(session -> known.add(new DeviceReport(true, PostureAccess.device(view, session.id()))));
+        status.devices().stream()
+                .filter(device -> only.map(device.session()::equals).orElse(true))
+                .forEach(device -> known.add(new DeviceReport(false, device.state())));
+        String name = DeviceReport.INSPECTION
+                + identity.id().value()
+                + only.map(id -> " " + id.value()).orElse("");
+        CompletionStage<List<DeviceReport>> all = CompletableFuture.completedStage(known);
+        for (RouterId router : routers.distinct().limit(MOST_ROUTERS).toList()) {
+            all = all.thenCombine(devicesAt(router, name), (some, more) -> Stream.concat(some.stream(), more.stream())
+                    .toList());
+        }
+        return all.thenApply(devices -> new PostureSteps(view, identity, service, only.isPresent(), clock.instant())
+                .of(view.policies().grants(identity.id(), service.id(), PolicyType.DIAL), devices));
+    }
+
+    /** Without a router's answer the checks stay unknown, which the steps say. */
+    private CompletionStage<List<DeviceReport>> devicesAt(RouterId router, String name) {
+        return fabric.inspect(router, List.of(name), POSTURE_TIMEOUT)
+                .thenApply(answer -> DeviceReport.read(answer.values().getOrDefault(name, "[]")))
+                .exceptionally(failure -> {
+                    LOG.debug("router {} sent no posture data: {}", router, Explanation.of(Cause.of(failure)));
+                    return List.of();
+                });
+    }
+
+    /** The path that a dial would take from each of the service's online routers, for the first few by name. */
+    public List<Way> ways(Service service, String instance) {
+        ModelView view = model.view();
+        CircuitDial dial = new CircuitDial(
+                service, instance, PeerData.EMPTY, "", "", Optional.empty(), Optional.empty(), Optional.empty());
+        return view.all(EdgeRouters.TYPE).stream()
+                .filter(router -> CircuitAdmission.mayUse(router.id(), service, view)
+                        && fabric.router(router.id()).isPresent())
+                .sorted(Comparator.comparing(EdgeRouter::name))
+                .limit(MOST_ROUTERS)
+                .map(router -> way(view, router, trials.select(router.id(), dial, Set.of())))
+                .toList();
+    }
+
+    private Way way(ModelView view, EdgeRouter from, TerminatorSelection.Outcome outcome) {
+        List<Hop> hops = new ArrayList<>(List.of(new Hop(from.name(), null)));
+        if (!(outcome instanceof TerminatorSelection.Chosen chosen)) {
+            String text = ((TerminatorSelection.None) outcome).failure().text();
+            return new Way(hops, "", text.replace(Names.quoted(from.id().value()), Names.quoted(from.name())));
+        }
+        Path path = chosen.path();
+        for (int i = 0; i < path.links().size(); i++) {
+            Optional<Duration> latency = fabric.link(path.links().get(i)).stream()
+                    .flatMap(link -> Stream.of(link.sourceLatency(), link.destLatency()))
+                    .filter(measured -> !measured.equals(settings.network().initialLinkLatency()))
+                    .max(Comparator.naturalOrder());
+            hops.add(new Hop(Names.router(view, path.nodes().get(i + 1)), latency.orElse(null)));
+        }
+        IdentityId host = chosen.terminator().hostId();
+        return new Way(hops, host == null ? chosen.terminator().address() : Names.identity(view, host), "");
+    }
+}

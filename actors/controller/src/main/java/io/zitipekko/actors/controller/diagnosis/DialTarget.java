@@ -1,0 +1,104 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Config;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.ConfigId;
+import io.zitipekko.actors.model.type.ConfigTypes;
+import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.edge.EdgeHeader;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Where a tunneler's dial leads, by the service's configs.
+ *
+ * @param appData what the client sends; empty if it has no address
+ * @param undecided whether the host forwards an address or port that only a real client chooses
+ * @param datagrams whether the host connects by UDP
+ */
+record DialTarget(Map<String, String> appData, boolean undecided, boolean datagrams) {
+
+    private static final List<String> HOST_TYPES = List.of("host.v2", "host.v1", "ziti-tunneler-server.v1");
+
+    /** @param asked the address that the client dials; otherwise the first of its {@code intercept.v1} */
+    static DialTarget of(
+            ModelView view,
+            Identity dialer,
+            Service service,
+            Optional<Identity> host,
+            Optional<TransportAddress> asked) {
+        JsonNode intercept =
+                config(view, service, Optional.of(dialer), "intercept.v1").orElse(MissingNode.getInstance());
+        JsonNode hosting = hostConfig(view, service, host)
+                .map(config ->
+                        config.has("terminators") ? config.path("terminators").path(0) : config)
+                .orElse(MissingNode.getInstance());
+        boolean udpOnly = intercept.path("protocols").size() == 1
+                && intercept.at("/protocols/0").asText().equals("udp");
+        String protocol = asked.map(TransportAddress::type).orElse(udpOnly ? "udp" : "tcp");
+        String address = asked.map(TransportAddress::host)
+                .orElse(intercept.at("/addresses/0").asText());
+        int port = asked.map(TransportAddress::port)
+                .orElse(intercept.at("/portRanges/0/low").asInt());
+        boolean anyAddress = address.isEmpty() || address.contains("/") || address.contains("*");
+        boolean anyPort = asked.isEmpty()
+                && (port == 0 || port != intercept.at("/portRanges/0/high").asInt());
+
+        Map<String, String> appData = new TreeMap<>();
+        if (!address.isEmpty()) {
+            appData.put("dst_protocol", protocol);
+            appData.put("dst_port", Integer.toString(port));
+            if (!anyAddress) {
+                appData.put(AddressPattern.isLiteral(address) ? "dst_ip" : "dst_hostname", address);
+            }
+        }
+        boolean forwardsProtocol = hosting.path("forwardProtocol").asBoolean();
+        return new DialTarget(
+                appData,
+                (anyAddress && hosting.path("forwardAddress").asBoolean())
+                        || (anyPort && hosting.path("forwardPort").asBoolean())
+                        || (address.isEmpty() && forwardsProtocol),
+                (forwardsProtocol ? protocol : hosting.path("protocol").asText(protocol)).equals("udp"));
+    }
+
+    /** The config by which a tunneler hosts the service. */
+    static Optional<JsonNode> hostConfig(ModelView view, Service service, Optional<Identity> host) {
+        return HOST_TYPES.stream()
+                .flatMap(type -> config(view, service, host, type).stream())
+                .findFirst();
+    }
+
+    /** An identity's own config comes before the service's. */
+    private static Optional<JsonNode> config(
+            ModelView view, Service service, Optional<Identity> identity, String type) {
+        Stream<ConfigId> own = identity.stream()
+                .flatMap(known ->
+                        known.serviceConfigs().getOrDefault(service.id().value(), Map.of()).values().stream())
+                .map(ConfigId::new);
+        return Stream.concat(own, service.configs().stream())
+                .flatMap(id -> view.get(Configs.TYPE, id).stream())
+                .filter(config -> view.get(ConfigTypes.TYPE, config.configTypeId())
+                        .filter(known -> known.name().equals(type))
+                        .isPresent())
+                .map(Config::data)
+                .findFirst();
+    }
+
+    PeerData peerData() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        appData.forEach(json::put);
+        return appData.isEmpty() ? PeerData.EMPTY : PeerData.EMPTY.with(EdgeHeader.APP_DATA, json.toString());
+    }
+}

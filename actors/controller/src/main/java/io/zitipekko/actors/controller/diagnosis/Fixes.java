@@ -1,0 +1,162 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.PostureCheck;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.type.EdgeRouterPolicies;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Enrollments;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.PostureChecks;
+import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes the commands that fix faults. Each one changes as little as it can, and is safe to paste into a shell. */
+record Fixes(ModelView view) {
+
+    private static final Pattern BARE = Pattern.compile("[A-Za-z0-9_@./:-][A-Za-z0-9_@./:,=-]*");
+
+    /** Commands split roles at commas, mind quotes and strip spaces. Terminals may garble all but printable ASCII. */
+    private static final Pattern USABLE = Pattern.compile("(?![- ]|id:|name:)[ -~&&[^,\"\\\\]]+(?<! )");
+
+    private static final int LONGEST_STEM = 60;
+
+    static String line(String... words) {
+        return line(List.of(words));
+    }
+
+    static String line(List<String> words) {
+        return words.stream()
+                .map(word -> BARE.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+    }
+
+    /** The name if a command finds exactly this entity by it, otherwise the id. */
+    String ref(EntityType<?> type, EntityId id, String name) {
+        boolean othersId = !name.equals(id.value())
+                && EntityId.isPossible(name)
+                && view.get(type, type.idOf().apply(name)).isPresent();
+        return USABLE.matcher(name).matches() && !othersId ? name : "id:" + id.value();
+    }
+
+    String ref(Identity identity) {
+        return ref(Identities.TYPE, identity.id(), identity.name());
+    }
+
+    String ref(Service service) {
+        return ref(Services.TYPE, service.id(), service.name());
+    }
+
+    String ref(EdgeRouter router) {
+        return ref(EdgeRouters.TYPE, router.id(), router.name());
+    }
+
+    /** A name for a file or a new entity. */
+    static String stem(String... parts) {
+        String stem = String.join("-", parts).replaceAll("[^A-Za-z0-9_.]+", "-").replaceAll("^[-.]+|-$", "");
+        return stem.isEmpty() ? "unnamed" : stem.substring(0, Math.min(stem.length(), LONGEST_STEM));
+    }
+
+    <E extends Entity> String unusedName(EntityType<E> type, EntityType.Key<E> byName, String... parts) {
+        String name = stem(parts);
+        for (int i = 2; view.find(type, byName, name).isPresent(); i++) {
+            name = stem(parts) + "-" + i;
+        }
+        return name;
+    }
+
+    /** @param identity empty prints a placeholder */
+    String allow(PolicyType type, Optional<Identity> identity, Service service, List<PostureCheck> checks) {
+        String word = type == PolicyType.DIAL ? "Dial" : "Bind";
+        String name = unusedName(
+                ServicePolicies.TYPE,
+                ServicePolicies.BY_NAME,
+                identity.map(Identity::name).orElse(""),
+                service.name(),
+                word.toLowerCase(Locale.ROOT));
+        List<String> words = new ArrayList<>(List.of("edge", "create", "service-policy", name, word));
+        words.addAll(List.of("--identity-roles", "@" + identity.map(this::ref).orElse("HOST")));
+        words.addAll(List.of("--service-roles", "@" + ref(service)));
+        if (!checks.isEmpty()) {
+            words.add("--posture-check-roles");
+            words.add(checks.stream()
+                    .map(check -> "@" + ref(PostureChecks.TYPE, check.id(), check.name()))
+                    .collect(Collectors.joining(",")));
+        }
+        return line(words);
+    }
+
+    /** The missing router policies by which the identity reaches the service over this router. */
+    String[] open(Identity identity, Service service, EdgeRouter router) {
+        List<String> commands = new ArrayList<>();
+        if (!view.policies().routers(identity.id()).contains(router.id())) {
+            String name =
+                    unusedName(EdgeRouterPolicies.TYPE, EdgeRouterPolicies.BY_NAME, identity.name(), router.name());
+            commands.add(routerPolicy("edge-router-policy", name, "--identity-roles", ref(identity), router));
+        }
+        if (!view.policies().routers(service.id()).contains(router.id())) {
+            String name = unusedName(
+                    ServiceEdgeRouterPolicies.TYPE, ServiceEdgeRouterPolicies.BY_NAME, service.name(), router.name());
+            commands.add(routerPolicy("service-edge-router-policy", name, "--service-roles", ref(service), router));
+        }
+        return commands.toArray(String[]::new);
+    }
+
+    private String routerPolicy(String kind, String name, String option, String entity, EdgeRouter router) {
+        return line("edge", "create", kind, name, option, "@" + entity, "--edge-router-roles", "@" + ref(router));
+    }
+
+    String enable(Identity identity) {
+        return line("edge", "update", "identity", ref(identity), "--disabled=false");
+    }
+
+    String update(EdgeRouter router, String option) {
+        return line("edge", "update", router.transit() ? "transit-router" : "edge-router", ref(router), option);
+    }
+
+    /** A new one-time token, in place of the given certificates and an earlier token. */
+    String[] enroll(Identity identity, List<Authenticator> replaced) {
+        List<String> commands = new ArrayList<>();
+        replaced.forEach(old ->
+                commands.add(line("edge", "delete", "authenticator", old.id().value())));
+        view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.id()).stream()
+                .filter(earlier -> earlier.method().equals("ott"))
+                .forEach(earlier -> commands.add(
+                        line("edge", "delete", "enrollment", earlier.id().value())));
+        commands.add(line("edge", "create", "enrollment", "ott", ref(identity), "-o", stem(identity.name()) + ".jwt"));
+        return commands.toArray(String[]::new);
+    }
+
+    /** Why a router that is not online cannot be used, with the fix. */
+    Step revive(Step.Kind kind, String consequence, EdgeRouter router) {
+        String text = consequence + ": router " + Names.quoted(router.name());
+        if (router.disabled()) {
+            return kind.failed(text + " is disabled").fix("Enable it:", update(router, "--disabled=false"));
+        }
+        if (router.fingerprint() == null) {
+            String token = stem(router.name()) + ".jwt";
+            return kind.failed(text + " is not enrolled")
+                    .fix(
+                            "Create a token, then enroll and start the router on its machine:",
+                            line("edge", "re-enroll", "edge-router", ref(router), "-o", token),
+                            line("router", "enroll", "CONFIG_FILE", "--jwt", token),
+                            line("router", "run", "CONFIG_FILE"));
+        }
+        return kind.failed(text + " is offline")
+                .fix("Start it on its machine. If it is running, read its log.", line("router", "run", "CONFIG_FILE"));
+    }
+}

@@ -1,0 +1,130 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import io.zitipekko.actors.controller.cluster.ClusterMember;
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Services;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What is unhealthy in a network, as one controller sees it. */
+public record Health(Section controllers, Section routers, Section services, Section certificates) {
+
+    /**
+     * @param unhealthy the number of all problems
+     * @param problems the first of them
+     */
+    public record Section(int total, int unhealthy, List<Problem> problems) {
+
+        static Section of(int total, List<Problem> all, int limit) {
+            return new Section(total, all.size(), all.stream().limit(limit).toList());
+        }
+
+        /** @param problem empty for a healthy one */
+        private static <T> Section of(
+                Collection<T> all, Function<T, String> name, Function<T, String> problem, int limit) {
+            return of(
+                    all.size(),
+                    all.stream()
+                            .map(each -> new Problem(name.apply(each), problem.apply(each)))
+                            .filter(each -> !each.text().isEmpty())
+                            .sorted(Comparator.comparing(Problem::name))
+                            .toList(),
+                    limit);
+        }
+    }
+
+    public record Problem(String name, String text) {}
+
+    /** Followers lag for a moment after each change. */
+    private static final Duration LONGEST_LAG = Duration.ofSeconds(10);
+
+    public boolean healthy() {
+        return Stream.of(controllers, routers, services, certificates).allMatch(section -> section.unhealthy() == 0);
+    }
+
+    static Section controllers(ControllerCluster cluster, int limit) {
+        return Section.of(cluster.members(), ClusterMember::id, member -> problem(cluster, member), limit);
+    }
+
+    private static String problem(ControllerCluster cluster, ClusterMember member) {
+        if (member.id().equals(cluster.self()) && cluster.leader().isEmpty()) {
+            return "has no Raft leader, so it accepts no changes";
+        }
+        if (!member.connected()) {
+            return "is unreachable";
+        }
+        if (member.differs()) {
+            return "has a model that differs from the leader's";
+        }
+        return member.behind().compareTo(LONGEST_LAG) > 0
+                ? "has lagged behind the leader for " + member.behind().toSeconds() + " s"
+                : "";
+    }
+
+    /** Leaves out disabled routers, because somebody wants them to be off. */
+    static Section routers(ModelView view, FabricDirectory fabric, int limit) {
+        List<EdgeRouter> enabled = view.all(EdgeRouters.TYPE).stream()
+                .filter(router -> !router.disabled())
+                .toList();
+        Set<RouterId> linked = new HashSet<>();
+        fabric.links().stream().filter(LinkStatus::usable).forEach(link -> {
+            linked.add(link.source());
+            linked.add(link.dest());
+        });
+        boolean several = enabled.stream()
+                        .filter(router -> fabric.router(router.id()).isPresent())
+                        .count()
+                > 1;
+        return Section.of(
+                enabled,
+                EdgeRouter::name,
+                router -> fabric.router(router.id())
+                        .map(status -> switch (status.syncStatus()) {
+                            case RESYNC_WAIT, HELLO_TIMEOUT, ERROR ->
+                                "is not in sync: " + status.syncStatus().json();
+                            default -> several && !linked.contains(router.id()) ? "has no link to another router" : "";
+                        })
+                        .orElse(router.trusted() ? "is offline" : "is not enrolled"),
+                limit);
+    }
+
+    static Section services(ModelView view, FabricDirectory fabric, int limit) {
+        return Section.of(view.all(Services.TYPE), Service::name, service -> problem(view, fabric, service), limit);
+    }
+
+    private static String problem(ModelView view, FabricDirectory fabric, Service service) {
+        List<Terminator> all = fabric.terminators(service.id()).stream()
+                .map(TerminatorStatus::terminator)
+                .toList();
+        List<RouterId> routers = all.stream()
+                .filter(each -> fabric.refusal(each).isEmpty())
+                .map(Terminator::routerId)
+                .toList();
+        if (routers.isEmpty()) {
+            return "has no host"
+                    + all.stream()
+                            .findFirst()
+                            .flatMap(fabric::refusal)
+                            .map(reason -> ": " + reason)
+                            .orElse("");
+        }
+        return routers.stream().anyMatch(router -> fabric.router(router).isPresent())
+                ? ""
+                : "is hosted only at offline routers: " + Names.routers(view, routers);
+    }
+}

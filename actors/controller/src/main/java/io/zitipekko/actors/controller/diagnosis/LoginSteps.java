@@ -1,0 +1,244 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import static io.zitipekko.actors.controller.diagnosis.Names.quoted;
+import static io.zitipekko.actors.controller.diagnosis.Step.Kind.ENROLLMENT;
+import static io.zitipekko.actors.controller.diagnosis.Step.Kind.LOGIN;
+import static io.zitipekko.actors.controller.diagnosis.Step.Kind.MFA;
+
+import io.zitipekko.actors.controller.login.CertificateLogin;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.AuthPolicy;
+import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Ca;
+import io.zitipekko.actors.model.entity.Enrollment;
+import io.zitipekko.actors.model.entity.ExternalJwtSigner;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Mfa;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.Cas;
+import io.zitipekko.actors.model.type.Enrollments;
+import io.zitipekko.actors.model.type.ExternalJwtSigners;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Mfas;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Whether an identity can log in: enrollment, auth policy and second factors.
+ *
+ * @param connected whether it has a connection to a router, which proves what only a third party knows
+ */
+record LoginSteps(ModelView view, Identity identity, boolean connected, Instant now) {
+
+    /** The steps up to the first that fails. */
+    List<Step> all() {
+        List<Step> steps = new ArrayList<>();
+        for (Supplier<Step> next : List.<Supplier<Step>>of(this::enrollment, this::login, this::factors)) {
+            if (Step.Result.of(steps) != Step.Result.FAILED) {
+                steps.add(next.get());
+            }
+        }
+        return steps;
+    }
+
+    private String name() {
+        return quoted(identity.name());
+    }
+
+    private Fixes fixes() {
+        return new Fixes(view);
+    }
+
+    private List<Authenticator> authenticators() {
+        return view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, identity.id());
+    }
+
+    private boolean isRouter() {
+        return identity.type().equals(Identities.TYPE_ROUTER);
+    }
+
+    private AuthPolicy policy() {
+        return view.get(AuthPolicies.TYPE, identity.authPolicyId()).orElseThrow();
+    }
+
+    /** Whether a third party can vouch for the identity without an enrollment. */
+    private boolean isExternal() {
+        boolean bySigner = view.all(ExternalJwtSigners.TYPE).stream()
+                .anyMatch(signer -> signer.enabled()
+                        && policy().extJwt().admits(signer.id())
+                        && (!signer.useExternalId() || identity.externalId() != null));
+        return bySigner
+                || identity.externalId() != null
+                        && policy().certAllowed()
+                        && view.all(Cas.TYPE).stream().anyMatch(ca -> ca.admitsLogIn() && ca.externalIdClaim() != null);
+    }
+
+    private Step enrollment() {
+        if (isRouter()) {
+            return ENROLLMENT.ok(name() + " is a router's tunneler, which needs no enrollment of its own");
+        }
+        if (!authenticators().isEmpty()) {
+            return ENROLLMENT.ok(name() + " is enrolled");
+        }
+        Optional<Instant> expires = view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.id()).stream()
+                .map(Enrollment::expiresAt)
+                .max(Comparator.naturalOrder());
+        if (isExternal() && (expires.isEmpty() || connected)) {
+            return ENROLLMENT.ok(
+                    name() + " needs no enrollment: an external JWT signer or a third-party CA identifies it");
+        }
+        return ENROLLMENT
+                .failed(name() + " is not enrolled"
+                        + expires.map(at -> at.isAfter(now)
+                                        ? ", and has not used its token"
+                                        : ", and its token has expired")
+                                .orElse(""))
+                .fix("Create a new token, and enroll the device with it:", fixes().enroll(identity, List.of()));
+    }
+
+    private Step login() {
+        if (identity.disabled(now)) {
+            Instant until = identity.disabledUntil();
+            return LOGIN.failed(name() + " is disabled" + (until == null ? "" : " or locked out until " + until))
+                    .fix("Enable it:", fixes().enable(identity));
+        }
+        if (isRouter()) {
+            return LOGIN.ok(name() + " is enabled");
+        }
+        Optional<Step> best = authenticators().stream().map(this::login).min(Comparator.comparing(Step::result));
+        if (best.filter(step -> step.result() == Step.Result.OK).isPresent()) {
+            return best.get();
+        }
+        if (isExternal() && connected) {
+            return LOGIN.ok(name() + " is logged in");
+        }
+        return best.orElseGet(() -> LOGIN.unknown(
+                name() + " is not connected, and only a login shows whether its identity provider or CA accepts it"));
+    }
+
+    private Step login(Authenticator authenticator) {
+        AuthPolicy policy = policy();
+        String by = "auth policy " + quoted(policy.name());
+        if (!(authenticator.credential() instanceof Authenticator.Certificate stored)) {
+            return policy.updbAllowed()
+                    ? LOGIN.ok(by + " accepts its password")
+                    : relaxed(
+                            LOGIN.failed(by + " does not allow passwords"),
+                            "Allow them",
+                            "--primary-updb-allowed",
+                            true);
+        }
+        if (!policy.certAllowed()) {
+            return relaxed(
+                    LOGIN.failed(by + " does not allow certificates"), "Allow them", "--primary-cert-allowed", true);
+        }
+        Optional<X509Certificate> known = Certificates.leaf(stored.pem());
+        if (known.isEmpty()) {
+            return LOGIN.unknown("the stored certificate of " + name() + " cannot be read");
+        }
+        X509Certificate leaf = known.get();
+        String[] again = fixes().enroll(identity, List.of(authenticator));
+        if (!CertificateLogin.acceptsDates(policy, leaf, now)) {
+            return LOGIN.failed("the certificate of " + name() + " is only valid from "
+                            + leaf.getNotBefore().toInstant() + " to "
+                            + leaf.getNotAfter().toInstant())
+                    .fix("Create a new token, and enroll the device with it:", again);
+        }
+        if (!stored.issuedByNetwork() && !connected) {
+            return view.all(Cas.TYPE).stream().anyMatch(Ca::admitsLogIn)
+                    ? LOGIN.unknown(name() + " is not connected, and only a login shows whether the chain of its"
+                            + " third-party certificate is trusted")
+                    : LOGIN.unknown(
+                            "the certificate of " + name() + " was not issued by this network, and no third-party"
+                                    + " CA is verified and enabled for authentication");
+        }
+        return LOGIN.ok(by + " accepts its certificate");
+    }
+
+    private Step factors() {
+        if (isRouter()) {
+            return MFA.ok("not required");
+        }
+        Optional<Mfa> totp =
+                view.find(Mfas.TYPE, Mfas.BY_IDENTITY, identity.id().value()).filter(Mfa::verified);
+        if (Mfas.demanded(view, identity) && totp.isEmpty()) {
+            return relaxed(
+                    MFA.failed("auth policy " + quoted(policy().name()) + " requires TOTP, but " + name()
+                            + " has not set it up"),
+                    "Let the user set up MFA at the next login, or drop the requirement",
+                    "--secondary-req-totp",
+                    false);
+        }
+        if (totp.filter(mfa -> mfa.paused(now)).isPresent() && !connected) {
+            return MFA.failed(name() + " gave too many wrong TOTP codes, and must wait until "
+                            + totp.get().pausedUntil())
+                    .fix("End the wait:", fixes().enable(identity));
+        }
+        ExternalJwtSignerId required = policy().secondary().requiredSigner();
+        if (required != null) {
+            Optional<ExternalJwtSigner> signer = view.get(ExternalJwtSigners.TYPE, required);
+            String name = signer.map(ExternalJwtSigner::name).orElse(required.value());
+            String text = "a token of external JWT signer " + quoted(name) + " is required";
+            if (signer.filter(ExternalJwtSigner::enabled).isEmpty()) {
+                String ref = fixes().ref(ExternalJwtSigners.TYPE, required, name);
+                return MFA.failed(text + ", but the signer is disabled")
+                        .fix("Enable it:", Fixes.line("edge", "update", "ext-jwt-signer", ref, "--enabled"));
+            }
+            return connected
+                    ? MFA.ok(text + ", and was given")
+                    : MFA.unknown(text + ", and " + name() + " is not connected");
+        }
+        return MFA.ok(totp.isPresent() ? name() + " has set up TOTP" : "not required");
+    }
+
+    /** Changes one flag for this identity only. If others share its policy, it gets a copy. */
+    private Step relaxed(Step fault, String advice, String flag, boolean value) {
+        AuthPolicy policy = policy();
+        if (view.count(Identities.TYPE, Identities.BY_AUTH_POLICY, policy.id().value()) == 1) {
+            String ref = fixes().ref(AuthPolicies.TYPE, policy.id(), policy.name());
+            return fault.fix(advice + ":", Fixes.line("edge", "update", "auth-policy", ref, flag + "=" + value));
+        }
+        Map<String, Object> flags = new LinkedHashMap<>();
+        flags.put("--primary-cert-allowed", policy.certAllowed());
+        flags.put("--primary-cert-expired-allowed", policy.certAllowExpired());
+        flags.put("--primary-ext-jwt-allowed", policy.extJwt().allowed());
+        flags.put(
+                "--primary-ext-jwt-allowed-signers",
+                policy.extJwt().allowedSigners().stream().map(EntityId::value).collect(Collectors.joining(",")));
+        flags.put("--primary-updb-allowed", policy.updbAllowed());
+        flags.put("--primary-updb-min-length", policy.updbMinPasswordLength());
+        flags.put("--primary-updb-max-attempts", policy.updbMaxAttempts());
+        flags.put("--primary-updb-lockout-min", policy.updbLockoutMinutes());
+        flags.put("--primary-updb-req-special", policy.updbComplexity().specialChar());
+        flags.put("--primary-updb-req-numbers", policy.updbComplexity().numberChar());
+        flags.put("--primary-updb-req-mixed-case", policy.updbComplexity().mixedCase());
+        flags.put("--secondary-req-totp", policy.secondary().totp());
+        Optional.ofNullable(policy.secondary().requiredSigner())
+                .ifPresent(signer -> flags.put("--secondary-req-ext-jwt-signer", signer.value()));
+        flags.put(flag, value);
+        String name = fixes().unusedName(AuthPolicies.TYPE, AuthPolicies.BY_NAME, identity.name(), "login");
+        List<String> create = new ArrayList<>(List.of("edge", "create", "auth-policy", name));
+        flags.forEach((option, set) -> {
+            // These are the command's defaults.
+            if (!Set.of(false, 0, "").contains(set)) {
+                create.add(set.equals(true) ? option : option + "=" + set);
+            }
+        });
+        return fault.fix(
+                advice + " for this identity only:",
+                Fixes.line(create),
+                Fixes.line("edge", "update", "identity", fixes().ref(identity), "--auth-policy", name));
+    }
+}

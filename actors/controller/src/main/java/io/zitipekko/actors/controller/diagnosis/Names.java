@@ -1,0 +1,52 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Identities;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The names of entities in sentences. */
+final class Names {
+
+    private static final int MOST = 3;
+
+    private Names() {}
+
+    static String quoted(String name) {
+        return "'" + name + "'";
+    }
+
+    /** The first few names in order, and the number of the others. */
+    static String some(Stream<String> names) {
+        List<String> all = names.distinct().sorted().toList();
+        return all.stream().limit(MOST).map(Names::quoted).collect(Collectors.joining(", "))
+                + (all.size() > MOST ? " and " + (all.size() - MOST) + " more" : "");
+    }
+
+    static String router(ModelView view, RouterId id) {
+        return view.get(EdgeRouters.TYPE, id).map(EdgeRouter::name).orElse(id.value());
+    }
+
+    static String identity(ModelView view, IdentityId id) {
+        return view.get(Identities.TYPE, id).map(Identity::name).orElse(id.value());
+    }
+
+    static String routers(ModelView view, Collection<RouterId> ids) {
+        return some(ids.stream().map(id -> router(view, id)));
+    }
+
+    /** Who hosts a terminator, and where. */
+    static String host(ModelView view, Terminator terminator) {
+        IdentityId host = terminator.hostId();
+        return quoted(host == null ? terminator.address() : identity(view, host)) + " at router "
+                + quoted(router(view, terminator.routerId()));
+    }
+}

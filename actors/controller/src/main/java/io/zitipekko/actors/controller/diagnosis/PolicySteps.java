@@ -1,0 +1,255 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import static io.zitipekko.actors.controller.diagnosis.Names.quoted;
+import static io.zitipekko.actors.controller.diagnosis.Step.Kind.BIND_POLICY;
+import static io.zitipekko.actors.controller.diagnosis.Step.Kind.DIAL_POLICY;
+import static io.zitipekko.actors.controller.diagnosis.Step.Kind.HOST;
+
+import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServicePolicyId;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Whether the policies let a service be dialed and hosted, and whether routers and hosts are online for it.
+ *
+ * @param lastHost the identity that hosted the service last, as far as this controller has seen
+ */
+record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Optional<Identity> lastHost, Instant now) {
+
+    /** Limit on the identities that are examined as possible hosts. */
+    private static final int MOST_HOSTS = 100;
+
+    private Fixes fixes() {
+        return new Fixes(view);
+    }
+
+    static boolean isRouter(Identity identity) {
+        return identity.type().equals(Identities.TYPE_ROUTER);
+    }
+
+    /** A router's tunneler reports no posture, so only policies without checks count for it. */
+    private boolean may(Identity identity, PolicyType type) {
+        return isRouter(identity)
+                ? view.policies().allowsUnchecked(identity.id(), service.id(), type)
+                : view.policies().allows(identity.id(), service.id(), type);
+    }
+
+    Step dial(Identity identity) {
+        String what = quoted(identity.name()) + " dial " + quoted(service.name());
+        List<ServicePolicyId> grants = view.policies().grants(identity.id(), service.id(), PolicyType.DIAL);
+        if (may(identity, PolicyType.DIAL)) {
+            return DIAL_POLICY.ok("policy " + policies(grants.stream()) + " lets " + what);
+        }
+        return DIAL_POLICY
+                .failed("no Dial policy " + (grants.isEmpty() ? "" : "without posture checks ") + "lets " + what)
+                .fix("Allow it:", fixes().allow(PolicyType.DIAL, Optional.of(identity), service, List.of()));
+    }
+
+    private String policies(Stream<ServicePolicyId> ids) {
+        return Names.some(
+                ids.flatMap(id -> view.get(ServicePolicies.TYPE, id).stream()).map(ServicePolicy::name));
+    }
+
+    /** The routers that an identity could use if policies allowed it. A tunneler uses only its own. */
+    private Stream<EdgeRouter> candidates(Identity identity) {
+        return isRouter(identity)
+                ? view.get(EdgeRouters.TYPE, new RouterId(identity.id().value())).stream()
+                : view.all(EdgeRouters.TYPE).stream().filter(router -> !router.transit());
+    }
+
+    private boolean serves(EdgeRouter router, Identity identity) {
+        return router.trusted()
+                && fabric.router(router.id())
+                        .filter(status -> isRouter(identity)
+                                || !status.supportedProtocols().isEmpty())
+                        .isPresent();
+    }
+
+    private List<EdgeRouter> allowed(Identity identity) {
+        return candidates(identity)
+                .filter(router -> view.policies().mayUse(identity.id(), service.id(), router.id()))
+                .sorted(Comparator.comparing(EdgeRouter::name))
+                .toList();
+    }
+
+    /** The routers over which the identity can reach the service now, by name. */
+    List<RouterId> usable(Identity identity) {
+        return allowed(identity).stream()
+                .filter(router -> serves(router, identity))
+                .map(EdgeRouter::id)
+                .toList();
+    }
+
+    /** @param kind the routers of the dialer and those of a host are different steps */
+    Step routers(Step.Kind kind, Identity identity) {
+        String both = quoted(identity.name()) + " and " + quoted(service.name());
+        List<RouterId> usable = usable(identity);
+        if (!usable.isEmpty()) {
+            return kind.ok("online for " + both + ": " + Names.routers(view, usable));
+        }
+        List<EdgeRouter> allowed = allowed(identity);
+        Optional<EdgeRouter> away = allowed.stream()
+                .filter(router ->
+                        !router.trusted() || fabric.router(router.id()).isEmpty())
+                .max(Comparator.comparing(EdgeRouter::verified));
+        if (away.isPresent()) {
+            return fixes().revive(kind, "no router is online for " + both, away.get());
+        }
+        Set<RouterId> own = view.policies().routers(identity.id());
+        Set<RouterId> ofService = view.policies().routers(service.id());
+        String text;
+        if (!allowed.isEmpty()) {
+            text = "no router of " + both + " has an edge listener: "
+                    + Names.some(allowed.stream().map(EdgeRouter::name));
+        } else if (own.isEmpty()) {
+            text = "no edge router policy gives " + quoted(identity.name()) + " a router";
+        } else if (ofService.isEmpty()) {
+            text = "no service edge router policy gives " + quoted(service.name()) + " a router";
+        } else {
+            text = quoted(identity.name()) + " may use " + Names.routers(view, own) + ", but " + quoted(service.name())
+                    + " only " + Names.routers(view, ofService);
+        }
+        return candidates(identity)
+                .filter(router -> !allowed.contains(router))
+                .max(Comparator.comparing((EdgeRouter router) -> serves(router, identity))
+                        .thenComparing(router -> own.contains(router.id()))
+                        .thenComparing(router -> ofService.contains(router.id()))
+                        .thenComparing(EdgeRouter::name, Comparator.reverseOrder()))
+                .map(best -> kind.failed(text)
+                        .fix("Let both use router " + quoted(best.name()) + ":", fixes().open(identity, service, best)))
+                .orElseGet(() -> kind.failed(text).fix("Add a router with an edge listener."));
+    }
+
+    private List<Terminator> terminators() {
+        return fabric.terminators(service.id()).stream()
+                .map(TerminatorStatus::terminator)
+                .toList();
+    }
+
+    /** The identities that may host the service, the likeliest first. */
+    private List<Identity> binders() {
+        return Stream.concat(
+                        lastHost.stream(),
+                        view.policies().identities(service.id(), PolicyType.BIND).stream()
+                                .limit(MOST_HOSTS)
+                                .flatMap(id -> view.get(Identities.TYPE, id).stream())
+                                .sorted(Comparator.comparing(Identity::name)))
+                .filter(identity -> may(identity, PolicyType.BIND))
+                .distinct()
+                .toList();
+    }
+
+    Step bind() {
+        List<Identity> binders = binders();
+        if (!binders.isEmpty()) {
+            return BIND_POLICY.ok(
+                    Names.some(binders.stream().map(Identity::name)) + " may host " + quoted(service.name()));
+        }
+        if (terminators().stream()
+                .anyMatch(terminator -> fabric.refusal(terminator).isEmpty())) {
+            return BIND_POLICY.ok("not needed: the service has a configured terminator");
+        }
+        String idle = policies(
+                view.policies().policiesOf(service.id()).stream().filter(id -> view.get(ServicePolicies.TYPE, id)
+                        .filter(policy -> policy.type() == PolicyType.BIND)
+                        .isPresent()));
+        return BIND_POLICY
+                .failed("no Bind policy lets anybody host " + quoted(service.name())
+                        + (idle.isEmpty() ? "" : ": " + idle + " selects no identity that can"))
+                .fix(
+                        lastHost.map(host -> "Allow " + quoted(host.name()) + ", which hosted it last:")
+                                .orElse("Allow its host, with that identity's name in place of HOST:"),
+                        fixes().allow(PolicyType.BIND, lastHost, service, List.of()));
+    }
+
+    Step host(Identity dialer, String instance) {
+        List<Terminator> lawful = terminators().stream()
+                .filter(each -> fabric.refusal(each).isEmpty())
+                .toList();
+        List<Terminator> wanted = lawful.stream()
+                .filter(each -> each.instanceId().equals(instance))
+                .toList();
+        List<Terminator> online = wanted.stream()
+                .filter(each -> fabric.router(each.routerId()).isPresent())
+                .toList();
+        if (!online.isEmpty()) {
+            return HOST.ok("hosted by " + Names.host(view, online.get(0))
+                    + (online.size() > 1 ? ", and " + (online.size() - 1) + " more" : ""));
+        }
+        Optional<EdgeRouter> away = wanted.stream()
+                .flatMap(each -> view.get(EdgeRouters.TYPE, each.routerId()).stream())
+                .findFirst();
+        if (away.isPresent()) {
+            return fixes().revive(HOST, "host " + Names.host(view, wanted.get(0)) + " is out of reach", away.get());
+        }
+        if (!lawful.isEmpty()) {
+            return HOST.failed("no host has "
+                            + (instance.isEmpty() ? "an empty instance name" : "the instance name " + quoted(instance))
+                            + "; there are " + Names.some(lawful.stream().map(Terminator::instanceId)))
+                    .fix(
+                            "Dial one of those:",
+                            Fixes.line(
+                                    "explain",
+                                    fixes().ref(dialer),
+                                    fixes().ref(service),
+                                    "--instance=" + lawful.get(0).instanceId()));
+        }
+        List<Identity> binders = binders();
+        if (binders.isEmpty()) {
+            return HOST.failed("the service has no terminator");
+        }
+        return absent(binders.get(0));
+    }
+
+    /** Why an identity that may host the service does not. */
+    private Step absent(Identity host) {
+        String text = quoted(host.name()) + " does not host " + quoted(service.name());
+        List<Step> needs = new ArrayList<>(new LoginSteps(view, host, fabric.isConnected(host.id()), now).all());
+        needs.add(routers(HOST, host));
+        for (Step need : needs) {
+            if (need.result() == Step.Result.FAILED) {
+                return HOST.failed(text + ": " + need.text())
+                        .fix(need.advice(), need.commands().toArray(String[]::new));
+            }
+        }
+        boolean configured =
+                DialTarget.hostConfig(view, service, Optional.of(host)).isPresent();
+        if (isRouter(host)) {
+            return configured
+                    ? HOST.failed(text)
+                            .fix(
+                                    "Add a listener with 'binding: tunnel' to the router's config file. If it has one, read its log.")
+                    : HOST.failed(text + ": the service has no host.v1 config")
+                            .fix("Give the service one that names its server.");
+        }
+        String file = Fixes.stem(host.name()) + ".json";
+        boolean checked = !view.policies().allowsUnchecked(host.id(), service.id(), PolicyType.BIND);
+        String otherwise =
+                " If it is running, read its log" + (checked ? ": its Bind policy has posture checks." : ".");
+        Step fault =
+                HOST.failed(text + (fabric.isConnected(host.id()) ? ", although it is connected" : ": it is offline"));
+        return configured
+                ? fault.fix("Start the tunneler on its machine." + otherwise, Fixes.line("tunnel", "run", "-i", file))
+                : fault.fix(
+                        "Start the application that hosts it, or forward it to a server." + otherwise,
+                        Fixes.line("host", "-i", file, "--", service.name().replaceAll("\\p{C}", "?"), "HOST:PORT"));
+    }
+}

@@ -1,0 +1,202 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import static io.zitipekko.actors.controller.diagnosis.Names.quoted;
+import static io.zitipekko.actors.controller.diagnosis.Step.Kind.PATH;
+import static io.zitipekko.actors.controller.diagnosis.Step.Kind.TARGET;
+
+import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
+import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
+import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
+import io.zitipekko.actors.controller.fabric.path.Path;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.refusal.PlainText;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+
+/** The last two steps, which admit, select and route as a real dial does. */
+record RouteSteps(
+        ModelView view,
+        FabricDirectory fabric,
+        TrialDials trials,
+        TrialQuota quota,
+        Question question,
+        Service service) {
+
+    /**
+     * @param ingresses the routers that the client may choose, at least one
+     * @param mayDial whether all earlier steps hold. Otherwise the host gets no connection in the identity's name
+     */
+    CompletionStage<List<Step>> from(List<RouterId> ingresses, boolean mayDial) {
+        Identity identity = question.identity();
+        PeerData data = target(Optional.empty()).peerData();
+        List<RouterId> cutOff = new ArrayList<>();
+        CircuitDial dial = null;
+        TerminatorSelection.Chosen best = null;
+        for (RouterId ingress : ingresses) {
+            CircuitAdmission.Verdict verdict =
+                    CircuitAdmission.forTrial(view, ingress, identity, service, question.instance(), data);
+            if (verdict instanceof CircuitAdmission.Refused refused) {
+                return done(PATH.failed(refused.text()));
+            }
+            dial = ((CircuitAdmission.Admitted) verdict).dial();
+            TerminatorSelection.Outcome outcome = trials.select(ingress, dial, Set.of());
+            if (outcome instanceof TerminatorSelection.Chosen chosen) {
+                best = best == null || chosen.cost() < best.cost() ? chosen : best;
+            } else if (outcome instanceof TerminatorSelection.None none
+                    && !none.failure().isOfKnowledge()) {
+                return done(PATH.failed(none.failure().text()));
+            } else {
+                cutOff.add(ingress);
+            }
+        }
+        if (best == null || dial == null) {
+            return done(noPath(cutOff, true));
+        }
+        Step path = cutOff.isEmpty() ? PATH.ok(way(best.path())) : noPath(cutOff, false);
+        if (!question.trial()) {
+            return done(path);
+        }
+        return (mayDial
+                        ? trial(dial, best)
+                        : CompletableFuture.completedStage(
+                                TARGET.unknown("not tried, because it is not certain that the identity may dial")
+                                        .open()))
+                .thenApply(target -> List.of(path, target));
+    }
+
+    private static CompletionStage<List<Step>> done(Step last) {
+        return CompletableFuture.completedStage(List.of(last));
+    }
+
+    private String way(Path path) {
+        return path.nodes().stream().map(id -> quoted(Names.router(view, id))).collect(Collectors.joining(" -> "));
+    }
+
+    private DialTarget target(Optional<IdentityId> host) {
+        return DialTarget.of(
+                view,
+                question.identity(),
+                service,
+                host.flatMap(id -> view.get(Identities.TYPE, id)),
+                question.address());
+    }
+
+    /** @param all whether these are all routers that the client may choose */
+    private Step noPath(List<RouterId> from, boolean all) {
+        Set<RouterId> to = fabric.terminators(service.id()).stream()
+                .map(status -> status.terminator().routerId())
+                .filter(router -> fabric.router(router).isPresent())
+                .collect(Collectors.toSet());
+        String text = "no path from router " + Names.routers(view, from) + " to router " + Names.routers(view, to);
+        if (trials.othersMayKnowMore()) {
+            return PATH.unknown(text + " is known here, but this controller does not reach every router and controller")
+                    .fix("Ask another controller, and see what is out of reach:", "status");
+        }
+        Step step = all ? PATH.failed(text) : PATH.unknown(text + ", so the dial fails if the client connects there");
+        List<LinkStatus> links = fabric.links();
+        for (LinkStatus link : links) {
+            if (link.down() && (joins(link, from, to))) {
+                return step.fix(
+                        "Their link was taken down. Bring it up:",
+                        Fixes.line("fabric", "update", "link", link.id().value(), "--down=false"));
+            }
+        }
+        for (EdgeRouter between : view.all(EdgeRouters.TYPE)) {
+            Set<RouterId> it = Set.of(between.id());
+            if (between.noTraversal()
+                    && links.stream().anyMatch(link -> link.usable() && joins(link, from, it))
+                    && links.stream().anyMatch(link -> link.usable() && joins(link, it, to))) {
+                return step.fix(
+                        "Let circuits pass through router " + quoted(between.name()) + ":",
+                        new Fixes(view).update(between, "--no-traversal=false"));
+            }
+        }
+        return step.fix(
+                "One of the routers must reach the other's link listener. Their logs say why they cannot. See the links:",
+                "fabric list links");
+    }
+
+    private static boolean joins(LinkStatus link, Collection<RouterId> some, Collection<RouterId> others) {
+        return (some.contains(link.source()) && others.contains(link.dest()))
+                || (some.contains(link.dest()) && others.contains(link.source()));
+    }
+
+    private CompletionStage<Step> trial(CircuitDial dial, TerminatorSelection.Chosen chosen) {
+        if (target(Optional.ofNullable(chosen.terminator().hostId())).undecided()) {
+            return CompletableFuture.completedStage(
+                    TARGET.unknown("the client chooses the server's address or port: name one with --address HOST:PORT")
+                            .open()
+                            .with(Map.of(Step.NEEDS, "address")));
+        }
+        if (!quota.take(question.asker())) {
+            return CompletableFuture.completedStage(
+                    TARGET.unknown("too many trial connections: ask again in a few seconds")
+                            .open());
+        }
+        return attempt(dial, chosen)
+                .thenCompose(first -> {
+                    // A real dial goes on to another terminator, unless the failed one has a better precedence.
+                    Terminator failed = chosen.terminator();
+                    if (first.result() == Step.Result.FAILED
+                            && trials.select(chosen.path().ingress(), dial, Set.of(failed.id()))
+                                    instanceof TerminatorSelection.Chosen next
+                            && !next.terminator().id().equals(failed.id())
+                            && next.terminator().precedence() == failed.precedence()) {
+                        return attempt(dial, next)
+                                .thenApply(second -> second.result() == Step.Result.FAILED
+                                        ? first
+                                        : TARGET.unknown("some dials may fail: " + first.text() + "; " + second.text())
+                                                .own("some dials may fail: one host refuses, and another accepts")
+                                                .fix(first.advice()));
+                    }
+                    return CompletableFuture.completedStage(first);
+                })
+                .whenComplete((step, failure) -> quota.finished());
+    }
+
+    private CompletionStage<Step> attempt(CircuitDial dial, TerminatorSelection.Chosen chosen) {
+        Terminator terminator = chosen.terminator();
+        String host = "host " + Names.host(view, terminator);
+        boolean datagrams = terminator.address().startsWith("udp:")
+                || target(Optional.ofNullable(terminator.hostId())).datagrams();
+        return trials.attempt(dial, chosen).thenApply(result -> {
+            if (result.isEmpty()) {
+                String udp = " accepted a trial connection, but UDP does not show whether its server is listening";
+                return datagrams
+                        ? TARGET.unknown(host + udp).own("the host" + udp)
+                        : TARGET.ok(host + " accepted a trial connection");
+            }
+            String reason = result.get()
+                    .reason()
+                    .replaceFirst(
+                            "(?s)^failed to establish connection with terminator address \\S+ error: \\((.*)\\)$",
+                            "$1");
+            return result.get().router().equals(terminator.routerId())
+                    ? TARGET.failed(host + " failed: " + PlainText.of(reason))
+                            .fix("Start the server behind this host, or correct the address that the host connects to.")
+                    : TARGET.failed("router "
+                                    + quoted(Names.router(view, result.get().router()))
+                                    + " did not route the trial connection: " + PlainText.of(reason))
+                            .fix("Read that router's log.");
+        });
+    }
+}

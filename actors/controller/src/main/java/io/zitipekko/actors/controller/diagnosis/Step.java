@@ -1,0 +1,109 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One step on the way from an identity to a service.
+ *
+ * @param text what was found, for administrators
+ * @param ownText the same for the identity itself: without other identities, policies and internal addresses
+ * @param details values for programs
+ * @param advice what to do; empty if nothing
+ * @param commands the commands that follow the advice: quoted for a shell, without the program's name
+ */
+public record Step(
+        Kind kind,
+        Result result,
+        String text,
+        String ownText,
+        Map<String, String> details,
+        String advice,
+        List<String> commands) {
+
+    /** The detail that names a missing parameter of the question. It is the only one that the identity itself gets. */
+    static final String NEEDS = "needs";
+
+    /** In the order of the way. Each has the texts that the identity itself gets unless a step has its own. */
+    public enum Kind {
+        ENROLLMENT("you are enrolled", "you are not enrolled"),
+        LOGIN("you are logged in", "you cannot log in"),
+        MFA("no factor is missing", "a second factor is missing"),
+        DIAL_POLICY("a policy lets you dial the service", "no policy lets you dial the service"),
+        POSTURE("your device passes", "your device fails a posture check"),
+        ROUTERS(
+                "an edge router is online for you and the service",
+                "no edge router is available to you for this service"),
+        BIND_POLICY("the service may be hosted", "nobody may host the service"),
+        HOST("a host is online", "no host is online for this dial"),
+        PATH("the routers have a path to the host", "the routers have no path to the host"),
+        TARGET("the host accepted a trial connection", "the host did not accept a trial connection");
+
+        private final String holds;
+        private final String fails;
+
+        Kind(String holds, String fails) {
+            this.holds = holds;
+            this.fails = fails;
+        }
+
+        Step ok(String text) {
+            return new Step(this, Result.OK, text, holds, Map.of(), "", List.of());
+        }
+
+        Step failed(String text) {
+            return new Step(this, Result.FAILED, text, fails, Map.of(), "", List.of());
+        }
+
+        Step unknown(String text) {
+            return new Step(this, Result.UNKNOWN, text, "this cannot be checked now", Map.of(), "", List.of());
+        }
+    }
+
+    /** From the best to the worst. */
+    public enum Result {
+        OK,
+        /** The step cannot be checked, so the dial may fail. */
+        UNKNOWN,
+        FAILED;
+
+        public static Result of(List<Step> steps) {
+            return steps.stream()
+                    .map(Step::result)
+                    .max(Comparator.naturalOrder())
+                    .orElse(OK);
+        }
+    }
+
+    public Step {
+        details = Map.copyOf(details);
+        commands = List.copyOf(commands);
+    }
+
+    Step fix(String newAdvice, String... newCommands) {
+        return new Step(kind, result, text, ownText, details, newAdvice, List.of(newCommands));
+    }
+
+    Step own(String newOwnText) {
+        return new Step(kind, result, text, newOwnText, details, advice, commands);
+    }
+
+    /** For a text that the identity itself may read. */
+    Step open() {
+        return own(text);
+    }
+
+    Step with(Map<String, String> newDetails) {
+        return new Step(kind, result, text, ownText, newDetails, advice, commands);
+    }
+
+    /** All that the identity itself may learn. */
+    Step redacted() {
+        Map<String, String> kept = new HashMap<>(details);
+        kept.keySet().retainAll(Set.of(NEEDS));
+        return new Step(kind, result, ownText, ownText, kept, "", List.of());
+    }
+}

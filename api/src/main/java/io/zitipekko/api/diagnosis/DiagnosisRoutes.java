@@ -1,0 +1,179 @@
+package io.zitipekko.api.diagnosis;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.diagnosis.Answer;
+import io.zitipekko.actors.controller.diagnosis.Diagnosis;
+import io.zitipekko.actors.controller.diagnosis.Health;
+import io.zitipekko.actors.controller.diagnosis.Question;
+import io.zitipekko.actors.controller.diagnosis.Step;
+import io.zitipekko.actors.controller.session.AuthenticatedSession;
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.api.client.ClientContext;
+import io.zitipekko.api.http.ApiHandler;
+import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.http.answer.ApiResponse;
+import io.zitipekko.api.http.caller.Access;
+import io.zitipekko.api.management.ManagementApi;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.refusal.PlainText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+
+/** The operations below {@code diagnosis/}. OpenZiti has none of them. Names are parameters, because they may have any character. */
+public final class DiagnosisRoutes {
+
+    /** The answers name entities of every type, so only administrators get them, read-only ones included. */
+    private static final Access READ_ALL = Access.permission("diagnosis", Access.Action.READ);
+
+    private static final int DEFAULT_LIMIT = 5;
+    private static final int LARGEST_LIMIT = 500;
+    private static final int LONGEST_PARAMETER = 4096;
+
+    private final Diagnosis diagnosis;
+    private final ClientContext context;
+
+    private DiagnosisRoutes(Diagnosis diagnosis, ClientContext context) {
+        this.diagnosis = diagnosis;
+        this.context = context;
+    }
+
+    /** @param bindings the APIs of the listener */
+    public static List<ApiRoutes> routes(Set<String> bindings, Diagnosis diagnosis, ClientContext context) {
+        DiagnosisRoutes handlers = new DiagnosisRoutes(diagnosis, context);
+        List<ApiRoutes> routes = new ArrayList<>();
+        if (bindings.contains("edge-management")) {
+            routes.add(ApiRoutes.under(ManagementApi.BASE)
+                    .get("diagnosis/explain", READ_ALL, handlers::explain)
+                    .get("diagnosis/paths", READ_ALL, ApiHandler.direct(handlers::paths))
+                    .get("diagnosis/status", READ_ALL, ApiHandler.direct(handlers::status))
+                    .get(
+                            "diagnosis/refusals",
+                            READ_ALL,
+                            ApiHandler.direct(request -> ApiResponse.ok(
+                                    Json.tree(diagnosis.refusals().all()))))
+                    .build());
+        }
+        if (bindings.contains("edge-client")) {
+            routes.add(ApiRoutes.under("/edge/client/v1")
+                    .get("diagnosis/explain", Access.AUTHENTICATED, handlers::explainOwn)
+                    .build());
+        }
+        return routes;
+    }
+
+    private CompletionStage<ApiResponse> explain(RequestContext request) {
+        return answer(request, named(request, "identity", Identities.TYPE, Identities.BY_NAME), Optional.empty());
+    }
+
+    private CompletionStage<ApiResponse> explainOwn(RequestContext request) {
+        AuthenticatedSession session = context.session(request);
+        return answer(request, session.identity(), Optional.of(session));
+    }
+
+    private CompletionStage<ApiResponse> answer(
+            RequestContext request, Identity identity, Optional<AuthenticatedSession> own) {
+        String service = required(request, "service");
+        Question question = new Question(
+                identity,
+                service,
+                optional(request, "instance").orElse(""),
+                optional(request, "address").map(DiagnosisRoutes::address),
+                !optional(request, "trial").orElse("true").equals("false"),
+                request.requireCaller().identityId(),
+                own);
+        return diagnosis.explain(question).thenApply(answer -> ApiResponse.ok(json(identity, service, answer)));
+    }
+
+    private static ObjectNode json(Identity identity, String service, Answer answer) {
+        ObjectNode out = Json.object()
+                .put("identity", identity.name())
+                .put("service", service)
+                .put("result", word(Step.Result.of(answer.steps())));
+        ArrayNode steps = out.putArray("steps");
+        for (Step step : answer.steps()) {
+            ObjectNode json = steps.addObject()
+                    .put("step", word(step.kind()))
+                    .put("result", word(step.result()))
+                    .put("text", step.text())
+                    .put("advice", step.advice());
+            json.set("commands", Json.tree(step.commands()));
+            json.set("details", Json.tree(new TreeMap<>(step.details())));
+        }
+        out.set("appData", Json.tree(answer.appData()));
+        return out;
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static TransportAddress address(String text) {
+        try {
+            return TransportAddress.parse(text.matches("(tcp|udp):.+:.+") ? text : "tcp:" + text);
+        } catch (IllegalArgumentException e) {
+            throw ApiErrors.couldNotValidate("address", "expected [udp:]HOST:PORT", text);
+        }
+    }
+
+    private ApiResponse paths(RequestContext request) {
+        ArrayNode out = Json.array();
+        for (Diagnosis.Way way : diagnosis.ways(
+                named(request, "service", Services.TYPE, Services.BY_NAME),
+                optional(request, "instance").orElse(""))) {
+            ArrayNode hops = out.addObject()
+                    .put("host", way.host())
+                    .put("problem", way.problem())
+                    .putArray("hops");
+            for (Diagnosis.Hop hop : way.hops()) {
+                Duration latency = hop.latency();
+                hops.addObject()
+                        .put("router", hop.router())
+                        .put("latencyNanos", latency == null ? null : Long.valueOf(latency.toNanos()));
+            }
+        }
+        return ApiResponse.ok(out);
+    }
+
+    private ApiResponse status(RequestContext request) {
+        String limit = optional(request, "limit").orElse(Integer.toString(DEFAULT_LIMIT));
+        if (!limit.matches("\\d{1,3}") || Integer.parseInt(limit) > LARGEST_LIMIT) {
+            throw ApiErrors.couldNotValidate("limit", "expected 0 to " + LARGEST_LIMIT, limit);
+        }
+        Health health = diagnosis.health(Integer.parseInt(limit));
+        return ApiResponse.ok(((ObjectNode) Json.tree(health)).put("healthy", health.healthy()));
+    }
+
+    private <E extends Entity> E named(
+            RequestContext request, String parameter, EntityType<E> type, EntityType.Key<E> byName) {
+        String name = required(request, parameter);
+        return Diagnosis.find(context.api().model().view(), type, byName, name)
+                .orElseThrow(() ->
+                        ApiErrors.notFound("no " + parameter + " has the name or id '" + PlainText.of(name) + "'"));
+    }
+
+    private static String required(RequestContext request, String parameter) {
+        return optional(request, parameter).orElseThrow(() -> ApiErrors.required(parameter));
+    }
+
+    private static Optional<String> optional(RequestContext request, String parameter) {
+        Optional<String> value = request.parameter(parameter).filter(text -> !text.isEmpty());
+        if (value.filter(text -> text.length() > LONGEST_PARAMETER).isPresent()) {
+            throw ApiErrors.couldNotValidate(parameter, "expected at most " + LONGEST_PARAMETER + " characters", null);
+        }
+        return value;
+    }
+}

@@ -1,0 +1,54 @@
+package io.zitipekko.command.edge.diagnosis;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.sdk.dial.RouteTrace;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.util.ByteString;
+import picocli.CommandLine.Option;
+
+/** The options that say which dial of a service is meant. */
+final class DialChoice {
+
+    @Option(
+            names = "--instance",
+            paramLabel = "NAME",
+            description = "Instance name of the host, if the service's hosts have one.")
+    String instance = "";
+
+    @Option(
+            names = "--address",
+            paramLabel = "[udp:]HOST:PORT",
+            description = "Address to dial, if the service has several (default: the first of its intercept.v1).")
+    String address = "";
+
+    /** The path of the operation that explains this dial. */
+    String explain(String service, boolean trial) {
+        return "diagnosis/explain" + query(service) + "&address=" + encoded(address) + "&trial=" + trial;
+    }
+
+    String query(String service) {
+        return "?service=" + encoded(service) + "&instance=" + encoded(instance);
+    }
+
+    static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    /** Dials as a tunneler would. */
+    CompletionStage<RouteTrace> dial(ZitiContext ziti, String service) {
+        return ziti.get(explain(service, false))
+                .thenApply(answer -> answer.path("appData"))
+                // OpenZiti's controllers lack the operation. Any other failure also fails the dial, with its own
+                // reason.
+                .exceptionally(failure -> MissingNode.getInstance())
+                .thenCompose(appData -> {
+                    DialOptions options = DialOptions.DEFAULTS.withAppData(
+                            ByteString.fromString(appData.isEmpty() ? "" : appData.toString()));
+                    return ziti.trace(service, instance.isEmpty() ? options : options.withInstance(instance));
+                });
+    }
+}

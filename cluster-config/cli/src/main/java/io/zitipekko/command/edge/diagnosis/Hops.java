@@ -1,0 +1,71 @@
+package io.zitipekko.command.edge.diagnosis;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.run.Foreground;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.management.ManagementException;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.dial.RouteTrace;
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import java.util.function.ObjIntConsumer;
+
+/** Asks the hops of a circuit in turn, and names their routers. */
+final class Hops {
+
+    static final int MOST = 255;
+
+    private Hops() {}
+
+    /**
+     * Asks the hops from {@code first} to {@code last}, until the circuit ends or one has an error.
+     *
+     * @param each gets each answer with its number. A hop that does not answer has an empty type and an error
+     */
+    static void walk(RouteTrace trace, int first, int last, Duration timeout, ObjIntConsumer<RouteTrace.Hop> each) {
+        for (int number = first; number <= last; number++) {
+            RouteTrace.Hop hop = Foreground.await(trace.hop(number, timeout)
+                    .exceptionally(failure -> new RouteTrace.Hop(
+                            "",
+                            "",
+                            timeout,
+                            false,
+                            Cause.of(failure) instanceof TimeoutException
+                                    ? "no response"
+                                    : Explanation.of(Cause.of(failure)))));
+            if (hop.beyondEnd() && hop.error().isEmpty() && number > first) {
+                return;
+            }
+            each.accept(hop, number);
+            if (!hop.error().isEmpty()) {
+                return;
+            }
+        }
+    }
+
+    static boolean isRouter(RouteTrace.Hop hop) {
+        return hop.type().equals("forwarder");
+    }
+
+    /** An identity learns only the names of the routers that it may use. The saved login may know the others. */
+    static String routerName(ZitiContext ziti, String id) {
+        String filter = "id=" + ManagementClient.quoted(id);
+        JsonNode own = Foreground.await(ziti.get("current-identity/edge-routers?filter=" + DialChoice.encoded(filter)));
+        if (!own.isEmpty()) {
+            return own.path(0).path("name").asText(id);
+        }
+        try {
+            return SavedLogin.load()
+                    .client()
+                    .listFabric("routers", filter)
+                    .at("/data/0/name")
+                    .asText(id);
+        } catch (CommandFailure | ManagementException notAnAdministrator) {
+            return id;
+        }
+    }
+}

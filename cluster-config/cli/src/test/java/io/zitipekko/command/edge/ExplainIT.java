@@ -1,0 +1,477 @@
+package io.zitipekko.command.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.command.CommandLines;
+import io.zitipekko.command.Main;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.node.LocalSystem;
+import io.zitipekko.node.NodeException;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.sdk.enroll.Enrollment;
+import io.zitipekko.sdk.host.BindOptions;
+import io.zitipekko.transport.text.ProgramName;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Breaks a working service in one way at a time. {@code explain} must name the fault, and its command must cure it. */
+@Isolated
+final class ExplainIT {
+
+    /** Needs quoting in a shell. */
+    private static final String ALICE = "alice o'hara $(x)";
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @TempDir
+    static Path folder;
+
+    private static LocalNetwork network;
+    private static ManagementClient api;
+    private static ActorSystem<Void> system;
+    private static ZitiIdentityFile alice;
+    private static ZitiContext host;
+    private static volatile boolean serverUp = true;
+
+    private record Said(int code, String text) {}
+
+    @BeforeAll
+    static void start() {
+        network = AdministeredNetwork.start(folder, 2);
+        api = network.management();
+        for (int i = 0; i < 2; i++) {
+            network.enrollRouter(i);
+            network.startRouter(i);
+        }
+        system = ActorSystem.create(Behaviors.empty(), "explain", LocalSystem.config("ziti-application"));
+        alice = network.enrollIdentity("alice");
+        api.patch(
+                "identities",
+                api.resolve("identities", "alice"),
+                JSON.createObjectNode().put("name", ALICE));
+        network.enrollIdentity("db1");
+        network.createService("db", true);
+        network.createService("secret", true);
+        network.createPolicy(
+                "edge-router-policies", "db1", "", List.of("@" + api.resolve("identities", "db1")), List.of("#b"));
+        network.createPolicy("service-edge-router-policies", "all", "", List.of("#all"), List.of("#all"));
+        run("edge", "create", "erp", "alice", "--identity-roles", "@" + ALICE, "--edge-router-roles", "#a");
+        run("edge", "create", "sp", "dial", "Dial", "--identity-roles", "@" + ALICE, "--service-roles", "@db");
+        run("edge", "create", "sp", "bind", "Bind", "--identity-roles", "@db1", "--service-roles", "@db");
+        network.awaitMesh();
+        startHost();
+    }
+
+    private static void startHost() {
+        try {
+            host = await(ZitiContext.connect(system, network.home().identityFile("db1"), ZitiOptions.DEFAULTS));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        host.bind("db", BindOptions.DEFAULTS.withKeepsTrying(true).withDecidesItself(true))
+                .to(Sink.foreach(client -> {
+                    if (serverUp) {
+                        client.flow().join(Flow.create()).run(system);
+                    } else {
+                        client.refuse("cannot connect to tcp:10.1.2.3:5432: connection refused");
+                    }
+                }))
+                .run(system);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (system != null) {
+            system.terminate();
+        }
+        AdministeredNetwork.stop(network);
+    }
+
+    @BeforeEach
+    void works() {
+        explainUntil(answer -> answer.path("result").asText().equals("ok"));
+    }
+
+    @Test
+    void aWorkingServiceHoldsAtEveryStepAndTheTrialLeavesNoTrace() {
+        Said said = say("explain", ALICE, "db");
+
+        assertThat(said.code()).isZero();
+        assertThat(said.text())
+                .contains("'router-a' -> 'router-b'", "host 'db1' at router 'router-b' accepted", "can dial 'db'");
+        assertThat(said.text().lines().filter(line -> line.startsWith("ok "))).hasSize(10);
+        LocalNetwork.awaitUntil(
+                "the routers have no route",
+                () -> network.router(0).running().forwarder().routes().isEmpty()
+                        && network.router(1).running().forwarder().routes().isEmpty());
+    }
+
+    @Test
+    void anIdentityThatIsNotEnrolled() throws IOException {
+        api.delete(
+                "authenticators",
+                api.get("identities/" + api.resolve("identities", ALICE) + "/authenticators")
+                        .at("/0/id")
+                        .asText());
+
+        for (List<String> command : fault("enrollment", "is not enrolled")) {
+            run(command.stream()
+                    .map(word ->
+                            word.endsWith(".jwt") ? folder.resolve("new.jwt").toString() : word)
+                    .toArray(String[]::new));
+        }
+        alice = Enrollment.withOneTimeToken(Files.readString(folder.resolve("new.jwt")));
+
+        assertDialWorks();
+    }
+
+    @Test
+    void aDisabledIdentity() {
+        run("edge", "update", "identity", ALICE, "--disabled");
+        cure("login", "is disabled");
+    }
+
+    @Test
+    void anAuthPolicyWithoutCertificates() {
+        run("edge", "create", "auth-policy", "passwords", "--primary-updb-allowed");
+        run("edge", "update", "identity", ALICE, "-P", "passwords");
+        cure("login", "'passwords' does not allow certificates");
+    }
+
+    @Test
+    void aMissingSecondFactorIsDroppedForThisIdentityOnly() {
+        run("edge", "create", "auth-policy", "totp", "--primary-cert-allowed", "--secondary-req-totp");
+        run("edge", "create", "identity", "bob", "-P", "totp");
+        run("edge", "update", "identity", ALICE, "-P", "totp");
+
+        cure("mfa", "'totp' requires TOTP");
+
+        assertThat(api.get("auth-policies/" + api.resolve("auth-policies", "totp"))
+                        .at("/secondary/requireTotp")
+                        .asBoolean())
+                .isTrue();
+    }
+
+    @Test
+    void noDialPolicy() {
+        deleteDialPolicies();
+        cure("dial-policy", "no Dial policy lets");
+    }
+
+    @Test
+    void aPostureCheckIsUnknownUntilTheDeviceReportsAndThenShowsBothValues() {
+        run("edge", "create", "posture-check", "mac", "company", "-m", "0a:0b:0c:0d:0e:0f");
+        run("edge", "create", "posture-check", "os", "android", "-o", "Android");
+        deleteDialPolicies();
+        run(
+                "edge",
+                "create",
+                "sp",
+                "checked",
+                "Dial",
+                "--identity-roles",
+                "@" + ALICE,
+                "--service-roles",
+                "@db",
+                "-p",
+                "@android");
+        Said silent = say("explain", ALICE, "db");
+        assertThat(silent.code()).isEqualTo(3);
+        assertThat(silent.text()).contains("no report from the device", "not tried");
+
+        Said own = say("explain", "-i", aliceFile(), "db");
+        assertThat(own.code()).isOne();
+        assertThat(own.text())
+                .containsPattern("FAILED +posture +check 'android' wants Android; .*reported: \\w")
+                .doesNotContain("db1");
+        run("edge", "update", "sp", "checked", "-p", "@company");
+        assertThat(say("explain", "-i", aliceFile(), "db").text())
+                .contains("an approved MAC address")
+                .doesNotContain("0a0b0c");
+        run("edge", "update", "sp", "checked", "-p", "@android");
+
+        cure("posture", "check 'android' wants Android");
+    }
+
+    @Test
+    void noRouterForTheIdentity() {
+        run("edge", "delete", "erp", "where", "name contains \"alice\"");
+        cure("routers", "no edge router policy gives");
+    }
+
+    @Test
+    void noRouterForTheService() {
+        run("edge", "update", "serp", "all", "--edge-router-roles", "#b");
+        cure("routers", "but 'db' only 'router-b'");
+    }
+
+    @Test
+    void noBindPolicy() {
+        run("edge", "delete", "sp", "bind");
+        List<List<String>> fix = fault("bind-policy", "no Bind policy");
+        assertThat(say("edge", "policy-advisor", "identities", ALICE, "db", "-q")
+                        .text())
+                .startsWith("ERROR")
+                .contains("no Bind policy", "explain");
+
+        fix.forEach(command -> run(command.toArray(String[]::new)));
+
+        assertDialWorks();
+    }
+
+    @Test
+    void aHostThatIsOffline() throws IOException, InterruptedException {
+        await(host.close());
+        List<String> command = new ArrayList<>(List.of(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
+        String server = network.home().apiAddress();
+        fault("host", "'db1' does not host 'db'")
+                .get(0)
+                .forEach(word -> command.add(word.replace("HOST:PORT", server)));
+        assertThat(say("status").text()).contains("db has no host");
+
+        Process started = new ProcessBuilder(command)
+                .directory(network.home().identityFile("db1").getParent().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("host.log").toFile())
+                .start();
+        try {
+            assertDialWorks();
+        } finally {
+            started.destroyForcibly().waitFor();
+            startHost();
+        }
+    }
+
+    @Test
+    void aHostWhoseRouterIsOffline() {
+        network.stopRouter(1);
+        assertThat(fault("host", "router 'router-b' is offline"))
+                .containsExactly(List.of("router", "run", "CONFIG_FILE"));
+        Said status = say("status");
+        assertThat(status.code()).isOne();
+        assertThat(status.text()).contains("router-b is offline");
+
+        network.startRouter(1);
+
+        assertDialWorks();
+    }
+
+    @Test
+    void noPath() {
+        setLinksDown(true);
+        try {
+            cure("path", "no path from router 'router-a' to router 'router-b'");
+        } finally {
+            setLinksDown(false);
+        }
+    }
+
+    private static void setLinksDown(boolean down) {
+        api.links()
+                .forEach(link -> api.fabric(
+                        "PATCH",
+                        "links/" + link.path("id").asText(),
+                        JSON.createObjectNode().put("down", down)));
+    }
+
+    @Test
+    void aServerThatIsDownIsNamedToAdministratorsOnlyAndCostsItsHostNothing() {
+        serverUp = false;
+        try {
+            int cost = dynamicCost();
+            fault("target", "'db1' at router 'router-b' failed: cannot connect to tcp:10.1.2.3:5432");
+            assertThat(dynamicCost()).isLessThanOrEqualTo(cost);
+            Said own = say("explain", "-j", "-i", aliceFile(), "db");
+            assertThat(own.code()).isOne();
+            assertThat(own.text()).contains("did not accept").doesNotContain("10.1.2.3", "db1", "router-b");
+            assertThat(api.get("diagnosis/refusals").findValuesAsText("service"))
+                    .contains("db");
+        } finally {
+            serverUp = true;
+        }
+        assertDialWorks();
+    }
+
+    @Test
+    void aUserCannotTellAHiddenServiceFromAMissingOne() {
+        assertThat(say("explain", "-j", "-i", aliceFile(), "secret").text().replace("secret", "nothing"))
+                .contains("does not exist")
+                .isEqualTo(say("explain", "-j", "-i", aliceFile(), "nothing").text());
+    }
+
+    @Test
+    void pingAndTracerouteShowEachRouter() {
+        Said ping = say("ping", "db", "-i", aliceFile());
+        assertThat(ping.code()).isZero();
+        assertThat(ping.text())
+                .containsPattern(
+                        "router router-a +[\\d.]+ ms\\s+router router-b +[\\d.]+ ms\\s+host of db +[\\d.]+ ms");
+        assertThat(say("ping", "db").text())
+                .containsPattern("router-a -\\(.+\\)-> router-b -> host db1|router-b -> host db1");
+        assertThat(say("edge", "traceroute", "db", "-c", aliceFile(), "-n").text())
+                .containsSubsequence("xgress/edge", "forwarder[router-a]", "forwarder[router-b]")
+                .doesNotContain("ERROR");
+    }
+
+    @Test
+    void aPolicyThatSelectsNothingGetsAWarning() {
+        PrintStream before = System.err;
+        ByteArrayOutputStream warnings = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(warnings, true, StandardCharsets.UTF_8));
+        try {
+            run("edge", "create", "sp", "typo", "Dial", "--identity-roles", "#staf", "--service-roles", "@secret");
+            run("edge", "update", "sp", "typo", "--service-roles", "#ofice", "-p", "#manged");
+        } finally {
+            System.setErr(before);
+        }
+        assertThat(warnings.toString(StandardCharsets.UTF_8))
+                .containsSubsequence(
+                        "no identities", "#staf", "no identities", "no services", "#ofice", "no posture checks");
+    }
+
+    private static int dynamicCost() {
+        return network.controller().context().fabric().terminators().stream()
+                .mapToInt(TerminatorStatus::dynamicCost)
+                .sum();
+    }
+
+    private static void deleteDialPolicies() {
+        for (JsonNode policy : api.get("identities/" + api.resolve("identities", ALICE) + "/service-policies")) {
+            api.delete("service-policies", policy.path("id").asText());
+        }
+    }
+
+    private static String aliceFile() {
+        Path file = folder.resolve("alice.json");
+        try {
+            Files.deleteIfExists(file);
+            alice.write(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return file.toString();
+    }
+
+    private static void cure(String step, String text) {
+        List<List<String>> commands = fault(step, text);
+        assertThat(commands).isNotEmpty();
+        commands.forEach(command -> run(command.toArray(String[]::new)));
+        assertDialWorks();
+    }
+
+    /** Checks that explain stops at this fault. Returns its printed commands, as a shell splits them. */
+    private static List<List<String>> fault(String step, String text) {
+        if (!step.equals("target")) {
+            explainUntil(answer -> answer.path("steps").toString().contains(text));
+        }
+        Said said = say("explain", ALICE, "db");
+        assertThat(said.code()).as(said.text()).isOne();
+        assertThat(said.text()
+                        .lines()
+                        .takeWhile(line -> !line.isEmpty())
+                        .reduce((earlier, later) -> later)
+                        .orElseThrow())
+                .matches("FAILED +" + step + " .*")
+                .contains(text);
+        String program = "  " + ProgramName.typed() + " ";
+        return said.text()
+                .lines()
+                .filter(line -> line.startsWith(program))
+                .map(line -> words(line.substring(program.length())))
+                .toList();
+    }
+
+    private static List<String> words(String line) {
+        try {
+            Process shell = new ProcessBuilder("sh", "-c", "printf '%s\\n' " + line).start();
+            return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Waits until routers and hosts have followed a change. */
+    private static void explainUntil(Predicate<JsonNode> reached) {
+        AtomicReference<JsonNode> last = new AtomicReference<>();
+        String path =
+                "diagnosis/explain?trial=false&service=db&identity=" + URLEncoder.encode(ALICE, StandardCharsets.UTF_8);
+        try {
+            LocalNetwork.awaitUntil(
+                    "explain agrees", PATIENCE, () -> reached.test(last.updateAndGet(old -> api.get(path))));
+        } catch (NodeException e) {
+            throw new AssertionError(String.valueOf(last.get()), e);
+        }
+    }
+
+    private static void assertDialWorks() {
+        explainUntil(answer -> answer.path("result").asText().equals("ok"));
+        // A login in the second of a revocation is revoked, too.
+        LocalNetwork.awaitUntil(
+                "the dial works",
+                PATIENCE,
+                () -> await(ZitiContext.connect(system, alice)
+                        .thenCompose(ziti -> Source.<ByteString>never()
+                                .viaMat(ziti.outgoingConnection("db"), Keep.right())
+                                .take(0)
+                                .to(Sink.ignore())
+                                .run(system)
+                                .whenComplete((connection, failure) -> ziti.close()))
+                        .handle((connection, failure) -> failure == null)));
+        Said said = say("explain", ALICE, "db");
+        assertThat(said.code()).as(said.text()).isZero();
+    }
+
+    private static void run(String... words) {
+        Said said = say(words);
+        assertThat(said.code()).as("%s: %s", List.of(words), said.text()).isZero();
+    }
+
+    private static Said say(String... words) {
+        int[] code = new int[1];
+        String text = CommandLines.printed(() -> code[0] = CommandLines.run(words));
+        return new Said(code[0], text);
+    }
+
+    private static <T> T await(CompletionStage<T> work) {
+        return work.toCompletableFuture().join();
+    }
+}
