@@ -1,5 +1,7 @@
 package io.zitipekko.management;
 
+import java.util.ArrayList;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -50,7 +52,10 @@ public final class ManagementChannel implements AutoCloseable {
     private ManagementChannel(HttpsCalls http, URI uri, List<Map.Entry<String, String>> credentials, Duration patience)
             throws IOException, InterruptedException {
         this.patience = patience;
-        socket = http.socket(uri, credentials, new HttpsSocket.Receiver() {
+        List<Map.Entry<String, String>> headers = new ArrayList<>(credentials);
+        // OpenZiti's controller cannot upgrade a request that accepts gzip, which the HTTP library offers by default.
+        headers.add(Map.entry("Accept-Encoding", "identity"));
+        socket = http.socket(uri, headers, new HttpsSocket.Receiver() {
             @Override
             public void received(byte[] message) {
                 arrived(decode(message));

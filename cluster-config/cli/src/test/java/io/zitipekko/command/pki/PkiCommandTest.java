@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 final class PkiCommandTest {
     @TempDir
@@ -59,28 +58,27 @@ final class PkiCommandTest {
                 "spiffe://a/b");
         Path file = new PkiFolder(folder).chainFile("root-ca", "n");
 
-        assertThat(CommandLines.run("renew", "--dns", "new,old", file.toString()))
+        assertThat(CommandLines.run("pki", "renew", "--dns", "new,old", file.toString()))
                 .isZero();
 
         X509Certificate certificate = Pem.certificates(Files.readString(file)).get(0);
         assertThat(CertificateNames.hosts(certificate)).containsExactly("new", "old");
         assertThat(CertificateNames.spiffeId(certificate)).hasToString("Optional[spiffe://a/b]");
 
-        assertThat(CommandLines.run("renew", "--add-dns", "old,further,192.168.1.10", file.toString()))
+        assertThat(CommandLines.run("pki", "renew", "--add-dns", "old,further,192.168.1.10", file.toString()))
                 .isZero();
         assertThat(CertificateNames.hosts(
                         Pem.certificates(Files.readString(file)).get(0)))
                 .containsExactly("new", "old", "further", "192.168.1.10");
 
-        assertThat(CommandLines.run("renew", "absent.chain.pem")).isNotZero();
+        assertThat(CommandLines.run("pki", "renew", "absent.chain.pem")).isNotZero();
     }
 
     private void run(String... words) {
-        CommandLine command = new CommandLine(new PkiCommand());
         String[] all = Arrays.copyOf(words, words.length + 2);
         all[words.length] = "--pki-root";
         all[words.length + 1] = folder.toString();
-        assertThat(command.execute(all)).isZero();
+        assertThat(CommandLines.run(all)).isZero();
     }
 
     @Test
