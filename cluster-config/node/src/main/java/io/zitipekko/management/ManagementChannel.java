@@ -1,7 +1,5 @@
 package io.zitipekko.management;
 
-import java.util.ArrayList;
-
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -22,6 +20,7 @@ import io.zitipekko.transport.text.ProgramName;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -84,6 +84,7 @@ final class VerifyTraffic implements Runnable {
                 if (!several || !entities.exists("services", service)) {
                     entities.service(service);
                     entities.policy(prefix + ".bind", "Bind", service + ".binders", service);
+                    entities.policy(prefix + ".dial", "Dial", service + ".dialers", service);
                 }
                 String name = prefix + ".server" + (several ? Long.toString(System.nanoTime()) : "");
                 ZitiIdentityFile host = entities.identity(name, service + ".binders");
@@ -100,7 +101,6 @@ final class VerifyTraffic implements Runnable {
                 throw new CommandFailure(
                         "there is no service '" + service + "': start '--mode server' with this prefix first");
             }
-            entities.policy(prefix + ".dial", "Dial", service + ".dialers", service);
             progress.step("dialing " + service);
             traffic.dial(entities.identity(prefix + ".client", service + ".dialers"));
             progress.println("traffic test passed: dialed " + service + " and got the reply");
