@@ -1,5 +1,6 @@
 package io.zitipekko.transport.address;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +15,13 @@ public final class AddressText {
     public static String of(InetSocketAddress address) {
         String host = address.getHostString();
         return (host.indexOf(':') >= 0 ? "[" + shortened(host) + "]" : host) + ":" + address.getPort();
+    }
+
+    /** An IP address as {@code 192.0.2.1} or {@code 2001:db8::1}, without its zone. */
+    public static String of(InetAddress address) {
+        String text = address.getHostAddress();
+        int zone = text.indexOf('%');
+        return text.indexOf(':') < 0 ? text : shortened(zone < 0 ? text : text.substring(0, zone));
     }
 
     /** Leaves out the longest row of zeros, as everybody writes IPv6 addresses (RFC 5952). */

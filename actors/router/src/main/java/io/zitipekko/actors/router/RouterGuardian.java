@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router;
 
+import java.util.HashSet;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.fleet.FleetTls;
 import io.zitipekko.actors.model.id.EntityId;
@@ -241,6 +242,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 connections,
                                 model,
                                 ends,
+                                this::dialedNodes,
                                 start.clock())));
         sessions = edge.map(e -> new SessionReports(
                 connections, e.sessionEvents(), settings.edge().orElseThrow().sessionValidation(), scheduler));
@@ -260,6 +262,14 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
         edge.ifPresent(e -> out.add(e.hostDialer()));
         tunneler.ifPresent(t -> out.add(t.dialer()));
         return out;
+    }
+
+    /** The controllers that it knows, and the routers to which it has dialed a link. */
+    private Set<TransportAddress> dialedNodes() {
+        Set<TransportAddress> nodes = new HashSet<>(settings.controllers().endpoints());
+        connections.status().forEach(controller -> nodes.add(controller.address()));
+        links.all().stream().filter(link -> link.isDialed()).forEach(link -> nodes.add(TransportAddress.parse(link.dialAddress)));
+        return nodes;
     }
 
     /** Registers all handlers for controllers' messages. Must finish before the router dials the first controller. */

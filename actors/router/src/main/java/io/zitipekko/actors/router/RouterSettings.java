@@ -1,5 +1,7 @@
 package io.zitipekko.actors.router;
 
+import io.zitipekko.actors.tunneler.port.PortSettings;
+import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.address.TransportAddress;
@@ -310,15 +312,8 @@ public record RouterSettings(
         }
 
         /** A tunneler that only hosts. */
-        public static final Tunnel HOST = new Tunnel(false, List.of(), XgressOptions.DEFAULTS, Duration.ofMinutes(5));
+        public static final Tunnel HOST = new Tunnel(false, List.of(), XgressOptions.DEFAULTS, PortSettings.UDP_IDLE);
     }
-
-    /**
-     * A local port that leads to a service.
-     *
-     * @param bind address to listen at, of type tcp or udp
-     */
-    public record ServicePort(String service, TransportAddress bind) {}
 
     /**
      * @param connectTimeout time-out of a TCP connection; the deadline of the route also limits it

@@ -1,7 +1,7 @@
 package io.zitipekko.command.application;
 
-import io.zitipekko.actors.router.forwarder.RouteException;
-import io.zitipekko.actors.router.tunnel.config.AppData;
+import io.zitipekko.actors.tunneler.config.AppData;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.sdk.host.IncomingConnection;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.DialException;

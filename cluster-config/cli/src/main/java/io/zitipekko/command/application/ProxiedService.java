@@ -1,6 +1,8 @@
 package io.zitipekko.command.application;
 
-import io.zitipekko.actors.router.tunnel.config.AppData;
+import io.zitipekko.actors.tunneler.config.AppData;
+import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.transport.address.AddressText;
@@ -68,7 +70,7 @@ final class ProxiedService {
      */
     Flow<ByteString, ByteString, ?> connection(InetSocketAddress port) {
         DialOptions options = DialOptions.DEFAULTS.withAppData(
-                ByteString.fromArray(AppData.write("tcp", port.getAddress().getHostAddress(), port.getPort())));
+                AppData.of(new Client(Protocol.TCP, port, port)).bytes());
         return app.ziti().outgoingConnection(name, options).mapMaterializedValue(connected -> {
             connected.whenComplete((connection, failure) -> {
                 if (failure != null) {

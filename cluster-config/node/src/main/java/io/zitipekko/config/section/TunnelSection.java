@@ -1,6 +1,6 @@
 package io.zitipekko.config.section;
 
-import io.zitipekko.actors.router.RouterSettings.ServicePort;
+import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.actors.router.RouterSettings.Tunnel;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.transport.address.TransportAddress;
@@ -8,8 +8,6 @@ import java.util.List;
 
 /** Reads a router's listener {@code tunnel} (protocol/07 section 13). */
 public final class TunnelSection {
-    private static final String SERVICE = "SERVICE:PORT, SERVICE:PORT:tcp or SERVICE:PORT:udp";
-
     private TunnelSection() {}
 
     /**
@@ -56,20 +54,8 @@ public final class TunnelSection {
     }
 
     private static ServicePort port(String key, String text) {
-        String[] parts = text.strip().split(":", -1);
-        String protocol = parts.length == 3 ? parts[2] : "tcp";
-        try {
-            if ((parts.length == 2 || parts.length == 3)
-                    && !parts[0].isEmpty()
-                    && (protocol.equals("tcp") || protocol.equals("udp"))) {
-                int port = Integer.parseInt(parts[1]);
-                if (port > 0) {
-                    return new ServicePort(parts[0], new TransportAddress(protocol, "0.0.0.0", port));
-                }
-            }
-        } catch (IllegalArgumentException e) {
-            throw new ConfigException(key + ": '" + text + "' (expected: " + SERVICE + ")", e);
-        }
-        throw new ConfigException(key + ": '" + text + "' (expected: " + SERVICE + ")");
+        return ServicePort.parse(text.strip(), "0.0.0.0")
+                .filter(port -> port.bind().port() > 0)
+                .orElseThrow(() -> new ConfigException(key + ": '" + text + "' (expected: " + ServicePort.FORMS + ")"));
     }
 }

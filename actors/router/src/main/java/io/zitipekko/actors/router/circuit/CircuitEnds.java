@@ -49,7 +49,7 @@ public final class CircuitEnds {
      * Creates the terminator's end. The end can be reached at once; its route follows.
      *
      * @param traceType name of the end in answers to trace routes, e.g. {@code xgress/edge}
-     * @throws io.zitipekko.actors.router.forwarder.RouteException when the address is in use
+     * @throws io.zitipekko.transport.control.RouteException when the address is in use
      */
     public CircuitEnd egress(
             CircuitId circuit, XgressAddress address, XgressOptions options, String traceType, LocalSide local) {

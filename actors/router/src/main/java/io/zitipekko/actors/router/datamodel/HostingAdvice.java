@@ -23,14 +23,4 @@ public record HostingAdvice(
         costs = Map.copyOf(costs);
         precedences = Map.copyOf(precedences);
     }
-
-    /** @param configured the cost in the service's config */
-    public int cost(ServiceId service, OptionalInt configured) {
-        return costs.getOrDefault(service.value(), configured.orElse(defaultCost));
-    }
-
-    /** @param configured the precedence in the service's config */
-    public Precedence precedence(ServiceId service, Optional<Precedence> configured) {
-        return precedences.getOrDefault(service.value(), configured.orElse(defaultPrecedence));
-    }
 }

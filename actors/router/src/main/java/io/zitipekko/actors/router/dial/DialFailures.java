@@ -1,6 +1,6 @@
 package io.zitipekko.actors.router.dial;
 
-import io.zitipekko.actors.router.forwarder.RouteException;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.dial.DialException;

@@ -1,6 +1,6 @@
 package io.zitipekko.actors.router.dial;
 
-import io.zitipekko.actors.router.forwarder.RouteException;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.control.PeerData;
 import java.util.concurrent.CompletionStage;
 

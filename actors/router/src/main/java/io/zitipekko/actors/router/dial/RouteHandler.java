@@ -5,7 +5,7 @@ import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.forwarder.Forward;
 import io.zitipekko.actors.router.forwarder.Forwarder;
-import io.zitipekko.actors.router.forwarder.RouteException;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.RouteErrorCode;

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.router.dial;
 
 import io.zitipekko.actors.router.circuit.TcpEnd;
-import io.zitipekko.actors.router.forwarder.RouteException;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.ControlHeader;

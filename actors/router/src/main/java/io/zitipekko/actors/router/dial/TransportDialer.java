@@ -3,7 +3,7 @@ package io.zitipekko.actors.router.dial;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.circuit.TcpEnd;
-import io.zitipekko.actors.router.forwarder.RouteException;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.RouteErrorCode;

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.forwarder;
 
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.transport.channel.Message;

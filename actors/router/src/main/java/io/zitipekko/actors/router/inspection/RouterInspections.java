@@ -197,16 +197,13 @@ public final class RouterInspections {
     private ObjectNode tunnelTerminators() {
         ObjectNode out = JSON.objectNode();
         ArrayNode entries = out.putArray("entries");
-        tunneler.ifPresent(tunnel -> tunnel.terminators().forEach(status -> entries.addObject()
-                .put(
-                        "key",
-                        status.terminator().service() + "."
-                                + status.terminator().index())
-                .put("id", status.terminator().id())
-                .put("state", status.established() ? "established" : "establishing")
-                .put("instance", status.terminator().instance())
-                .put("cost", status.rank().cost())
-                .put("precedence", status.rank().precedence().name().toLowerCase(Locale.ROOT))
+        tunneler.ifPresent(tunnel -> tunnel.terminators().forEach(terminator -> entries.addObject()
+                .put("key", terminator.binding().service().id() + "." + terminator.binding().index())
+                .put("id", terminator.id())
+                .put("state", terminator.established() ? "established" : "establishing")
+                .put("instance", terminator.binding().instance())
+                .put("cost", terminator.binding().rank().cost())
+                .put("precedence", terminator.binding().rank().precedence().text())
                 .put("operationActive", false)));
         out.putArray("errors");
         return out;

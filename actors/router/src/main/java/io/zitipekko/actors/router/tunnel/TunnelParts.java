@@ -1,5 +1,8 @@
 package io.zitipekko.actors.router.tunnel;
 
+import io.zitipekko.transport.address.TransportAddress;
+import java.util.Set;
+import java.util.function.Supplier;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerClient;
@@ -13,6 +16,7 @@ import java.time.Duration;
  * The parts that the tunneler shares with the rest of the router.
  *
  * @param circuitTimeout time for a controller to create a circuit
+ * @param nodes the controllers and routers that this router dials
  */
 public record TunnelParts(
         RouterId router,
@@ -21,6 +25,7 @@ public record TunnelParts(
         ControllerClient controllers,
         RouterDataModel model,
         CircuitEnds ends,
+        Supplier<Set<TransportAddress>> nodes,
         Clock clock) {
     /** The router's own identity. It has the router's id, and exists if the tunneler is enabled. */
     public IdentityId identity() {

@@ -1,5 +1,5 @@
 /**
- * The router's own tunneler: it hosts services by their configs, and offers services at local ports, without an SDK
+ * The router's own tunneler: it gives the engine the router's identity, over control channels instead of an SDK
  * (protocol/03 section 8.7, protocol/04 section 6.1).
  */
 @NullMarked

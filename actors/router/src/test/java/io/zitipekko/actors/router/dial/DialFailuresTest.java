@@ -2,7 +2,7 @@ package io.zitipekko.actors.router.dial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.router.forwarder.RouteException;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
 import java.io.IOException;

@@ -1,5 +1,14 @@
 package io.zitipekko.actors.router.tunnel;
 
+import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.actors.tunneler.host.HostSettings;
+import io.zitipekko.actors.tunneler.host.TunnelHosting;
+import io.zitipekko.transport.address.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,8 +20,6 @@ import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.edge.MovableClock;
 import io.zitipekko.actors.router.forwarder.Faults;
 import io.zitipekko.actors.router.forwarder.Forwarder;
-import io.zitipekko.actors.router.tunnel.host.TunnelHosting;
-import io.zitipekko.actors.router.tunnel.host.TunnelTerminators;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelTerminatorRequestV2;
 import io.zitipekko.transport.control.proto.edge.TerminatorPrecedence;
 import io.zitipekko.transport.control.proto.edge.UpdateTunnelTerminatorRequest;
@@ -37,7 +44,6 @@ final class TunnelHostingTest {
     private final ModelOfServices services = new ModelOfServices();
     private final TunnelController controller = new TunnelController();
     private final TunnelTerminators table = new TunnelTerminators();
-    private volatile Optional<String> illness = Optional.empty();
     private final TunnelParts parts = new TunnelParts(
             ModelOfServices.ROUTER,
             RouterSettings.Tunnel.HOST,
@@ -48,15 +54,17 @@ final class TunnelHostingTest {
                     new Forwarder(ModelOfServices.ROUTER, Faults.NONE, (delay, task) -> {}, System::nanoTime),
                     CircuitTimer.on(Executors.newScheduledThreadPool(0)),
                     CircuitMemory.unbounded()),
+            Set::of,
             clock);
-    private final ActorRef<TunnelHosting.Command> hosting = start();
+    private final ActorRef<TerminatorAnnouncer.Command> announcer = start();
+    private final Engine engine = Engine.start(kit.system(), EngineSettings.BARE.withHosting(HostSettings.BY_CONFIGS));
 
     TunnelHostingTest() {
-        services.model.onChange(change -> hosting.tell(new TunnelHosting.ModelChanged(change)));
+        engine.add("r1", new RouterOverlay(parts, table, announcer));
     }
 
-    private ActorRef<TunnelHosting.Command> start() {
-        return kit.spawn(TunnelHosting.create(parts, table, check -> CompletableFuture.completedFuture(illness)));
+    private ActorRef<TerminatorAnnouncer.Command> start() {
+        return kit.spawn(TerminatorAnnouncer.create(parts, table));
     }
 
     @AfterEach
@@ -81,7 +89,7 @@ final class TunnelHostingTest {
         assertThat(web.getCost()).isEqualTo(7);
         assertThat(web.getPrecedence()).isEqualTo(TerminatorPrecedence.TERMINATOR_PRECEDENCE_REQUIRED);
         assertThat(web.getInstanceId()).isEqualTo("router one!");
-        assertThat(table.find(web.getAddress()).orElseThrow().encrypted()).isTrue();
+        assertThat(table.find(web.getAddress()).orElseThrow().binding().service().encrypted()).isTrue();
     }
 
     @Test
@@ -93,7 +101,7 @@ final class TunnelHostingTest {
 
         await().until(() -> controller.updates.containsKey(id));
         assertThat(controller.updates.get(id).getCost()).isEqualTo(9);
-        assertThat(table.find(id).orElseThrow().config().target()).hasToString("tcp:localhost:81");
+        assertThat(engine.hosted().get(0).target()).hasToString("tcp:localhost:81");
     }
 
     @Test
@@ -137,7 +145,7 @@ final class TunnelHostingTest {
     void afterARestartTheTerminatorsAreAnnouncedAgain() {
         services.service("web", false, WEB.formatted(""));
         String id = hosted("web").getAddress();
-        kit.stop(hosting);
+        kit.stop(announcer);
         controller.terminators.clear();
 
         start();
@@ -179,7 +187,7 @@ final class TunnelHostingTest {
         await().until(() -> table.all().iterator().next().established());
         controller.terminators.clear();
 
-        hosting.tell(TunnelHosting.ControllerConnected.INSTANCE);
+        announcer.tell(TerminatorAnnouncer.ControllerConnected.INSTANCE);
 
         assertThat(hosted("web").getAddress()).isEqualTo(id);
         assertThat(controller.updates).isEmpty();
@@ -193,32 +201,35 @@ final class TunnelHostingTest {
         await().until(() -> table.all().iterator().next().established());
 
         controller.terminators.clear();
-        hosting.tell(TunnelHosting.ControllerConnected.INSTANCE);
+        announcer.tell(TerminatorAnnouncer.ControllerConnected.INSTANCE);
         hosted("web");
         assertThat(controller.repeated).isEmpty();
 
         clock.advance(Duration.ofSeconds(31));
         await().until(() -> {
-            hosting.tell(TunnelHosting.ControllerConnected.INSTANCE);
+            announcer.tell(TerminatorAnnouncer.ControllerConnected.INSTANCE);
             return controller.repeated.contains("web");
         });
     }
 
     @Test
-    void aFailedHealthCheckMakesTheTerminatorALastResort() {
-        illness = Optional.of("no answer");
+    void aFailedHealthCheckMakesTheTerminatorALastResort() throws IOException {
+        int port = FreePorts.neighbors(1);
 
         services.service(
                 "web",
                 false,
                 WEB.formatted(
-                        ",\"portChecks\":[{\"address\":\"localhost:80\",\"interval\":\"100ms\",\"timeout\":\"1s\",\"actions\":["
+                        ",\"portChecks\":[{\"address\":\"127.0.0.1:" + port + "\",\"interval\":\"100ms\",\"timeout\":\"1s\",\"actions\":["
                                 + "{\"trigger\":\"fail\",\"action\":\"mark unhealthy\"},"
                                 + "{\"trigger\":\"pass\",\"action\":\"mark healthy\"}]}]"));
 
         await().until(() -> TerminatorPrecedence.TERMINATOR_PRECEDENCE_FAILED == known("web"));
-        illness = Optional.empty();
-        await().until(() -> TerminatorPrecedence.TERMINATOR_PRECEDENCE_DEFAULT == known("web"));
+        assertThat(engine.status().identities().get(0).hosted().get(0).failedCheck()).contains("127.0.0.1:" + port);
+        try (ServerSocket server = new ServerSocket(port, 1_000, InetAddress.getLoopbackAddress())) {
+            await().until(() -> TerminatorPrecedence.TERMINATOR_PRECEDENCE_DEFAULT == known("web"));
+            assertThat(engine.status().identities().get(0).hosted().get(0).failedCheck()).isEmpty();
+        }
     }
 
     /** The precedence that the controller knows. */

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.router.tunnel;
 
+import io.zitipekko.actors.tunneler.port.ServicePort;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -7,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.RouterSettings;
-import io.zitipekko.actors.router.RouterSettings.ServicePort;
 import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.dial.RouteHandler;
 import io.zitipekko.actors.router.forwarder.Faults;
@@ -173,6 +174,7 @@ final class TunnelerTest {
                 controller,
                 services.model,
                 ends,
+                Set::of,
                 Clock.systemUTC());
         CompletableFuture<Tunneler> started = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {

@@ -9,7 +9,7 @@ import io.zitipekko.actors.router.dial.DialFailures;
 import io.zitipekko.actors.router.dial.EgressDial;
 import io.zitipekko.actors.router.dial.EgressDialer;
 import io.zitipekko.actors.router.dial.TerminatorState;
-import io.zitipekko.actors.router.forwarder.RouteException;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;

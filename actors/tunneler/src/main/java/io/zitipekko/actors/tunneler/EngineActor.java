@@ -1,0 +1,124 @@
+package io.zitipekko.actors.tunneler;
+
+import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.actors.tunneler.health.ServerProbes;
+import io.zitipekko.actors.tunneler.host.HostSettings;
+import io.zitipekko.actors.tunneler.host.ServerDialer;
+import io.zitipekko.actors.tunneler.host.TunnelHosting;
+import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.actors.tunneler.port.ServicePorts;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import io.zitipekko.transport.tls.SystemRoots;
+
+/**
+ * Reads the catalogs that have changed and puts them into force: it closes the circuits whose right is lost, replaces the
+ * table of services, and tells its children, which host and open ports. It and its children restart with backoff, and
+ * then compare everything again. Circuits and terminators stay meanwhile.
+ */
+final class EngineActor extends AbstractBehavior<EngineActor.Command> {
+    /** The messages of this actor. */
+    sealed interface Command {}
+
+    enum Signal implements Command {
+        /** A catalog may have changed, and further changes may follow. */
+        CHANGED,
+        COMPARE
+    }
+
+    private static final SupervisorStrategy RESTART =
+            SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.1);
+
+    /** A change of many entities arrives in many parts. */
+    private static final Duration SETTLING = Duration.ofMillis(50);
+
+    private static final Duration LONGEST_SETTLING = Duration.ofMillis(500);
+    private static final int SHARE_OF_PAUSES = 10;
+
+    private final TimerScheduler<Command> timers;
+    private final EngineState state;
+    private final Optional<ActorRef<TunnelHosting.Command>> hosting;
+    private final Optional<ActorRef<ServicePorts.Command>> ports;
+    private Map<EngineState.Entry, ServedIdentity> known = Map.of();
+    private Duration settling = SETTLING;
+
+    private EngineActor(ActorContext<Command> context, TimerScheduler<Command> timers, EngineState state) {
+        super(context);
+        this.timers = timers;
+        this.state = state;
+        this.hosting = state.settings.hosting().map(settings -> context.spawn(
+                Behaviors.supervise(hosting(context.getSystem(), state, settings)).onFailure(RESTART), "hosting"));
+        this.ports = state.settings.ports().map(settings -> context.spawn(
+                Behaviors.supervise(ServicePorts.create(settings, state.dials, state.ports)).onFailure(RESTART), "ports"));
+        context.getSelf().tell(Signal.COMPARE);
+    }
+
+    static Behavior<Command> create(EngineState state) {
+        Behavior<Command> engine = Behaviors.setup(context -> Behaviors.withTimers(timers -> new EngineActor(context, timers, state)));
+        return Behaviors.supervise(engine).onFailure(RESTART);
+    }
+
+    private static Behavior<TunnelHosting.Command> hosting(ActorSystem<?> system, EngineState state, HostSettings settings) {
+        ServerProbes probes = new ServerProbes(system, system.dispatchers().lookup(DispatcherSelector.blocking()), SystemRoots::trust);
+        return TunnelHosting.create(new TunnelHosting.Parts(
+                state::identities,
+                settings,
+                state.terminators,
+                new ServerDialer(system, settings, state.circuits, state.counts),
+                probes::look,
+                state.settings.clock()));
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessageEquals(Signal.CHANGED, this::onChanged)
+                .onMessageEquals(Signal.COMPARE, this::onCompare)
+                .build();
+    }
+
+    private Behavior<Command> onChanged() {
+        if (!timers.isTimerActive(Signal.COMPARE)) {
+            timers.startSingleTimer(Signal.COMPARE, settling);
+        }
+        return this;
+    }
+
+    private Behavior<Command> onCompare() {
+        long start = System.nanoTime();
+        Map<EngineState.Entry, ServedIdentity> now = new LinkedHashMap<>();
+        state.entries.forEach((key, entry) -> {
+            ServedIdentity before = known.get(entry);
+            boolean changed = entry.changed.getAndSet(false);
+            now.put(entry, before == null || changed ? new ServedIdentity(key, entry.overlay, entry.overlay.catalog()) : before);
+        });
+        known = now;
+        List<ServedIdentity> identities = List.copyOf(now.values());
+        // First, so that no dial of a new service finds its right missing.
+        state.circuits.follow(identities);
+        if (!identities.equals(state.identities())) {
+            state.dials.follow(DialTable.of(identities, state.settings.intercepts()));
+            hosting.ifPresent(actor -> actor.tell(TunnelHosting.Compare.INSTANCE));
+            ports.ifPresent(actor -> actor.tell(ServicePorts.Compare.INSTANCE));
+        }
+        now.keySet().forEach(entry -> entry.served.complete(Done.done()));
+        // An engine with very many services must not compare all the time. But a lost right must count soon.
+        long took = System.nanoTime() - start;
+        settling = Duration.ofNanos(Math.max(SETTLING.toNanos(), Math.min(LONGEST_SETTLING.toNanos(), SHARE_OF_PAUSES * took)));
+        return this;
+    }
+}

@@ -1,0 +1,50 @@
+package io.zitipekko.actors.tunneler;
+
+import io.zitipekko.actors.tunneler.circuit.Limits;
+import io.zitipekko.actors.tunneler.config.HostConfigs;
+import io.zitipekko.actors.tunneler.config.Intercept;
+import io.zitipekko.actors.tunneler.host.HostSettings;
+import io.zitipekko.actors.tunneler.port.PortSettings;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What an engine does. Front ends can always dial services by name.
+ *
+ * @param hosting empty if it hosts nothing
+ * @param ports empty if it opens no ports by itself
+ * @param intercepts whether it reads the services' addresses, for front ends that intercept
+ */
+public record EngineSettings(
+        Optional<HostSettings> hosting, Optional<PortSettings> ports, boolean intercepts, Limits limits, Clock clock) {
+    /** An engine that neither hosts, nor opens ports, nor intercepts. */
+    public static final EngineSettings BARE =
+            new EngineSettings(Optional.empty(), Optional.empty(), false, Limits.ofHeap(), Clock.systemUTC());
+
+    /** The config types that an engine reads. */
+    public static final List<String> CONFIG_TYPES = Stream.of(HostConfigs.TYPES, Intercept.TYPES, List.of(PortSettings.CONFIG))
+            .flatMap(List::stream)
+            .toList();
+
+    public EngineSettings withHosting(HostSettings other) {
+        return new EngineSettings(Optional.of(other), ports, intercepts, limits, clock);
+    }
+
+    public EngineSettings withPorts(PortSettings other) {
+        return new EngineSettings(hosting, Optional.of(other), intercepts, limits, clock);
+    }
+
+    public EngineSettings withIntercepts() {
+        return new EngineSettings(hosting, ports, true, limits, clock);
+    }
+
+    public EngineSettings withLimits(Limits other) {
+        return new EngineSettings(hosting, ports, intercepts, other, clock);
+    }
+
+    public EngineSettings withClock(Clock other) {
+        return new EngineSettings(hosting, ports, intercepts, limits, other);
+    }
+}

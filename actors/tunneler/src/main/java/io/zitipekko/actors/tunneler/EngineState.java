@@ -1,0 +1,53 @@
+package io.zitipekko.actors.tunneler;
+
+import io.zitipekko.actors.tunneler.circuit.OpenCircuits;
+import io.zitipekko.actors.tunneler.dial.Dials;
+import io.zitipekko.actors.tunneler.host.HostedTerminators;
+import io.zitipekko.actors.tunneler.overlay.Overlay;
+import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.actors.tunneler.port.PortStates;
+import io.zitipekko.actors.tunneler.status.Counts;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.Done;
+
+/** What an {@link Engine} shares with its actors. It outlives their restarts. */
+final class EngineState {
+    /** An identity that was added. */
+    static final class Entry {
+        final Overlay overlay;
+        /** Whether its catalog may have changed since it was read. */
+        final AtomicBoolean changed = new AtomicBoolean(true);
+        /** Completes when its first catalog is in force, or it is removed. */
+        final CompletableFuture<Done> served = new CompletableFuture<>();
+
+        volatile Runnable unsubscribe = () -> {};
+
+        Entry(Overlay overlay) {
+            this.overlay = overlay;
+        }
+    }
+
+    final EngineSettings settings;
+    final Map<String, Entry> entries = new ConcurrentSkipListMap<>();
+    final Counts counts;
+    final OpenCircuits circuits;
+    final Dials dials;
+    final HostedTerminators terminators = new HostedTerminators();
+    final PortStates ports = new PortStates();
+
+    EngineState(EngineSettings settings) {
+        this.settings = settings;
+        this.counts = new Counts(settings.clock());
+        this.circuits = new OpenCircuits(settings.limits().flows(), counts);
+        this.dials = new Dials(circuits, counts, settings.limits());
+    }
+
+    /** The identities in force. */
+    List<ServedIdentity> identities() {
+        return dials.table().identities();
+    }
+}

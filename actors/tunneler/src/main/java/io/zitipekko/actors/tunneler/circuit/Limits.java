@@ -1,0 +1,16 @@
+package io.zitipekko.actors.tunneler.circuit;
+
+/**
+ * The bounds of an engine. Beyond one, the newest is refused and counted.
+ *
+ * @param flows TCP connections and UDP flows together, dialed or hosted
+ * @param queuedPerFlow bytes of one UDP flow that wait for its circuit; one datagram always fits
+ * @param queued those bytes of all flows together
+ */
+public record Limits(int flows, int queuedPerFlow, long queued) {
+    /** The limits for this JVM's heap. */
+    public static Limits ofHeap() {
+        long heap = Runtime.getRuntime().maxMemory();
+        return new Limits((int) Math.min(Integer.MAX_VALUE, Math.max(16_384, heap / (32 << 10))), 512 << 10, heap / 16);
+    }
+}

@@ -1,0 +1,144 @@
+package io.zitipekko.actors.tunneler.config;
+
+import io.zitipekko.actors.tunneler.overlay.Catalog;
+import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.transport.address.AddressText;
+import java.util.HashMap;
+import java.util.List;
+import org.apache.pekko.util.ByteString;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.transport.control.RouteException;
+import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.control.RouteErrorCode;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The address that a client has dialed, which it sends with its dial (protocol/04 section 6.1). */
+public record AppData(Map<String, String> values) {
+    static final String PROTOCOL = "dst_protocol";
+    static final String HOST = "dst_hostname";
+    static final String IP = "dst_ip";
+    static final String PORT = "dst_port";
+    static final String SOURCE = "source_addr";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    public AppData {
+        values = Map.copyOf(values);
+    }
+
+    /** @throws RouteException when the bytes are no JSON object */
+    public static AppData read(Optional<byte[]> sent) {
+        Map<String, String> values = new LinkedHashMap<>();
+        if (sent.isPresent() && sent.get().length > 0) {
+            try {
+                JsonNode json = JSON.readTree(sent.get());
+                json.fields()
+                        .forEachRemaining(field ->
+                                values.put(field.getKey(), field.getValue().asText()));
+            } catch (IOException e) {
+                throw new RouteException(RouteErrorCode.GENERIC, "the client's app data is not a JSON object", e);
+            }
+        }
+        return new AppData(values);
+    }
+
+    /** What the host learns of a client: every key that one of OpenZiti's tunnelers sends, except the source address. */
+    public static AppData of(Client client) {
+        Map<String, String> values = new HashMap<>();
+        values.put(PROTOCOL, client.protocol().text());
+        values.put(PORT, Integer.toString(client.destination().getPort()));
+        if (!client.destination().isUnresolved()) {
+            values.put(IP, AddressText.of(client.destination().getAddress()));
+        }
+        if (!client.hostname().isEmpty()) {
+            values.put(HOST, client.hostname());
+        }
+        values.put("src_protocol", client.protocol().text());
+        values.put("src_ip", AddressText.of(client.source().getAddress()));
+        values.put("src_port", Integer.toString(client.source().getPort()));
+        return new AppData(values);
+    }
+
+    /** Fills a template with this client's values. Its destination's name and IP address stand in for each other. */
+    public String fill(String template, Catalog identity) {
+        if (template.indexOf('$') < 0) {
+            return template;
+        }
+        Map<String, String> variables = new HashMap<>(values);
+        find(IP).ifPresent(ip -> variables.putIfAbsent(HOST, ip));
+        find(HOST).ifPresent(name -> variables.putIfAbsent(IP, name));
+        return Template.fill(template, identity, variables);
+    }
+
+    /** A copy that asks the host to connect from the address of this {@code sourceIp}, unless that is empty. */
+    public AppData withSource(String template, Catalog identity) {
+        if (template.isEmpty()) {
+            return this;
+        }
+        String bracketed = template;
+        for (String ip : List.of("src_ip", IP)) {
+            if (values.getOrDefault(ip, "").contains(":")) {
+                bracketed = bracketed.replace("$" + ip + ":", "[$" + ip + "]:");
+            }
+        }
+        Map<String, String> more = new HashMap<>(values);
+        more.put(SOURCE, fill(bracketed, identity));
+        return new AppData(more);
+    }
+
+    /** The JSON object for a dial. */
+    public ByteString bytes() {
+        try {
+            return ByteString.fromArrayUnsafe(JSON.writeValueAsBytes(values));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    Optional<String> find(String key) {
+        return Optional.ofNullable(values.get(key));
+    }
+
+    String get(String key) {
+        return find(key)
+                .orElseThrow(() -> new RouteException(
+                        RouteErrorCode.GENERIC,
+                        "the client did not send " + key
+                                + ", which this service's config requires: dial an address from its intercept.v1"));
+    }
+
+    /** The address from which the client wants the server to see the connection; empty for any. */
+    Optional<InetSocketAddress> source() {
+        return find(SOURCE).filter(text -> !text.isEmpty()).map(text -> {
+            // An IPv6 address without a port has several colons and no brackets.
+            boolean bare =
+                    !text.startsWith("[") && text.chars().filter(c -> c == ':').count() != 1;
+            int colon = text.lastIndexOf(':');
+            String host = bare ? text : text.substring(0, Math.max(0, colon)).replaceAll("[\\[\\]]", "");
+            try {
+                if (AddressPattern.isLiteral(host)) {
+                    return new InetSocketAddress(host, bare ? 0 : Integer.parseInt(text.substring(colon + 1)));
+                }
+            } catch (IllegalArgumentException e) {
+                throw new RouteException(RouteErrorCode.GENERIC, wrongSource(text), e);
+            }
+            throw new RouteException(RouteErrorCode.GENERIC, wrongSource(text));
+        });
+    }
+
+    private static String wrongSource(String text) {
+        return "source address '" + text
+                + "' of the service's intercept.v1 (expected: an IP address, or one with a port)";
+    }
+
+    /** Whether the client wants its names looked up over the service. */
+    public boolean looksUpNames() {
+        return values.getOrDefault("connType", "").equals("resolver");
+    }
+}

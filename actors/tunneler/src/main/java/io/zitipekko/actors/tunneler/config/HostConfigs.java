@@ -1,0 +1,202 @@
+package io.zitipekko.actors.tunneler.config;
+
+import io.zitipekko.actors.tunneler.overlay.Rank;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.actors.tunneler.overlay.Precedence;
+import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.text.GoDuration;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Reads the configs of a hosted service. {@code host.v2} comes before {@code host.v1}, and this before
+ * {@code ziti-tunneler-server.v1}. The controllers have checked their form.
+ */
+public final class HostConfigs {
+    private static final String HOST_2 = "host.v2";
+    private static final String HOST_1 = "host.v1";
+    private static final String SERVER = "ziti-tunneler-server.v1";
+
+    /** The config types that it reads, the preferred one first. */
+    public static final List<String> TYPES = List.of(HOST_2, HOST_1, SERVER);
+
+    /** Shorter intervals would only cost work. */
+    private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(100);
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private HostConfigs() {}
+
+    /**
+     * The terminators of a service; none if it has no config for hosts.
+     *
+     * @param configs JSON texts by the name of their type
+     * @throws IllegalArgumentException when a config cannot be used
+     */
+    public static List<HostTerminator> read(Map<String, String> configs) {
+        for (String type : TYPES) {
+            String text = configs.get(type);
+            if (text != null) {
+                try {
+                    JsonNode json = JSON.readTree(text);
+                    return type.equals(HOST_2)
+                            ? each(json.path("terminators"))
+                                    .map(HostConfigs::terminator)
+                                    .toList()
+                            : List.of(terminator(json));
+                } catch (JsonProcessingException | IllegalArgumentException e) {
+                    throw new IllegalArgumentException(type + ": " + e.getMessage(), e);
+                }
+            }
+        }
+        return List.of();
+    }
+
+    static Stream<JsonNode> each(JsonNode list) {
+        return StreamSupport.stream(list.spliterator(), false);
+    }
+
+    private static HostTerminator terminator(JsonNode json) {
+        JsonNode options = json.path("listenOptions");
+        List<HealthCheck> checks = new ArrayList<>();
+        each(json.path("portChecks"))
+                .forEach(check -> checks.add(check(
+                        check,
+                        new HealthCheck.Port(TransportAddress.parse(
+                                "tcp:" + check.path("address").asText())))));
+        each(json.path("httpChecks"))
+                .forEach(check -> checks.add(check(
+                        check,
+                        new HealthCheck.Http(
+                                check.path("url").asText(),
+                                check.path("method").asText("GET"),
+                                check.path("body").asText(""),
+                                check.path("expectStatus").asInt(200),
+                                check.path("expectInBody").asText("")))));
+        return new HostTerminator(
+                target(json),
+                json.has("proxy") ? Optional.of(proxy(json.path("proxy"))) : Optional.empty(),
+                options.has("connectTimeout")
+                        ? GoDuration.parse(options.path("connectTimeout").asText())
+                        : options.has("connectTimeoutSeconds")
+                                ? Duration.ofSeconds(
+                                        options.path("connectTimeoutSeconds").asInt())
+                                : HostTerminator.CONNECT_TIMEOUT,
+                options.has("cost") ? OptionalInt.of(cost(options.path("cost"))) : OptionalInt.empty(),
+                options.has("precedence")
+                        ? Optional.of(Precedence.valueOf(
+                                options.path("precedence").asText().toUpperCase(Locale.ROOT)))
+                        : Optional.empty(),
+                options.path("identity").asText(""),
+                options.path("bindUsingEdgeIdentity").asBoolean(),
+                checks,
+                patterns(json.path("allowedSourceAddresses")),
+                Math.max(1, options.path("maxConnections").asInt(HostTerminator.MAX_ROUTERS)),
+                false);
+    }
+
+    private static int cost(JsonNode json) {
+        if (json.asLong() < 0 || json.asLong() > Rank.MAX_COST) {
+            throw new IllegalArgumentException("cost " + json + " (expected: 0 to " + Rank.MAX_COST + ")");
+        }
+        return json.asInt();
+    }
+
+    private static List<AddressPattern> patterns(JsonNode list) {
+        return each(list).map(allowed -> new AddressPattern(allowed.asText())).toList();
+    }
+
+    private static HttpProxy proxy(JsonNode json) {
+        if (!json.path("type").asText().equals("http")) {
+            throw new IllegalArgumentException(
+                    "proxy of type '" + json.path("type").asText() + "' (expected: http)");
+        }
+        TransportAddress address =
+                TransportAddress.parse("tcp:" + json.path("address").asText());
+        return new HttpProxy(address.host(), address.port(), Optional.empty());
+    }
+
+    private static HostTarget target(JsonNode json) {
+        boolean anyProtocol = json.path("forwardProtocol").asBoolean();
+        boolean anyAddress = json.path("forwardAddress").asBoolean();
+        boolean anyPort = json.path("forwardPort").asBoolean();
+        String address = withoutBrackets(
+                json.path("address").asText(json.path("hostname").asText("")));
+        if (!anyAddress && address.isBlank()) {
+            throw new IllegalArgumentException("address is missing");
+        }
+        String protocol = json.path("protocol").asText("");
+        return new HostTarget(
+                anyProtocol ? "" : protocol.isEmpty() || protocol.equals("null") ? "tcp" : protocol,
+                each(json.path("allowedProtocols")).map(JsonNode::asText).toList(),
+                anyAddress ? "" : address,
+                patterns(json.path("allowedAddresses")),
+                anyPort ? -1 : json.path("port").asInt(),
+                each(json.path("allowedPortRanges"))
+                        .map(range -> new PortRange(
+                                range.path("low").asInt(), range.path("high").asInt()))
+                        .toList(),
+                each(json.path("forwardAddressTranslations"))
+                        .map(translation -> new AddressTranslation(
+                                translation.path("from").asText(),
+                                translation.path("to").asText(),
+                                translation.path("prefixLength").asInt()))
+                        .sorted(Comparator.comparingInt(translation -> -translation.prefixLength()))
+                        .toList());
+    }
+
+    /** OpenZiti's routers need brackets around an IPv6 address. We take it with and without them. */
+    private static String withoutBrackets(String address) {
+        return address.startsWith("[") && address.endsWith("]") ? address.substring(1, address.length() - 1) : address;
+    }
+
+    private static HealthCheck check(JsonNode json, HealthCheck.Probe probe) {
+        Duration interval = GoDuration.parse(json.path("interval").asText());
+        return new HealthCheck(
+                probe,
+                interval.compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : interval,
+                GoDuration.parse(json.path("timeout").asText()),
+                each(json.path("actions")).map(HostConfigs::action).toList());
+    }
+
+    private static HealthCheck.Action action(JsonNode json) {
+        return new HealthCheck.Action(
+                HealthCheck.Trigger.valueOf(json.path("trigger").asText().toUpperCase(Locale.ROOT)),
+                json.path("consecutiveEvents").asInt(),
+                json.has("duration") ? GoDuration.parse(json.path("duration").asText()) : Duration.ZERO,
+                effect(json.path("action").asText()));
+    }
+
+    private static HealthCheck.Effect effect(String text) {
+        return switch (text) {
+            case "mark healthy" -> new HealthCheck.MarkHealthy();
+            case "mark unhealthy" -> new HealthCheck.MarkUnhealthy();
+            case "send event" -> new HealthCheck.SendEvent();
+            default -> {
+                String[] words = text.split(" ");
+                if (words.length == 3 && words[1].equals("cost")) {
+                    int by = Integer.parseInt(words[2]);
+                    if (words[0].equals("increase")) {
+                        yield new HealthCheck.ChangeCost(by);
+                    }
+                    if (words[0].equals("decrease")) {
+                        yield new HealthCheck.ChangeCost(-by);
+                    }
+                }
+                throw new IllegalArgumentException("unknown health check action '" + text + "'");
+            }
+        };
+    }
+}

@@ -1,0 +1,169 @@
+package io.zitipekko.actors.tunneler.dial;
+
+import io.zitipekko.actors.tunneler.config.Intercept;
+import io.zitipekko.actors.tunneler.config.Network;
+import io.zitipekko.actors.tunneler.config.PortRange;
+import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.actors.tunneler.overlay.Service;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The services that an engine's identities may dial. Immutable.
+ *
+ * <p>Where intercepts overlap, the more exact address wins: a name, then the longer wildcard, then the longer prefix.
+ * Next comes the smaller port range, as in OpenZiti's C tunneler, and last the order of identities and service names.
+ * A wildcard includes its domain itself.
+ */
+public final class DialTable {
+    public static final DialTable EMPTY = of(List.of(), false);
+
+    /** The ports are the leaves of a binary tree, whose nodes are numbered as in a heap. */
+    private static final int LEAF = 1 << 16;
+
+    private record Domain(String name) {}
+
+    /** @param order the service's place in the list */
+    private record Rule(DialedService service, Intercept intercept, PortRange ports, int order) {
+        boolean matches(Client client) {
+            return ports.contains(client.destination().getPort())
+                    && intercept.protocols().contains(client.protocol())
+                    && intercept.allows(client.source().getAddress());
+        }
+    }
+
+    private static final Comparator<Rule> BEST = Comparator.comparingInt(
+                    (Rule rule) -> rule.ports().high() - rule.ports().low())
+            .thenComparingInt(Rule::order);
+
+    private final List<ServedIdentity> identities;
+    private final List<DialedService> services;
+    private final Map<String, DialedService> byName = new HashMap<>();
+    /**
+     * By a name, a {@link Domain} or a {@link Network}, and then by the lowest node above the whole port range. So only
+     * rules that overlap share a list.
+     */
+    private final Map<Object, Map<Integer, List<Rule>>> rules = new HashMap<>();
+
+    private final TreeSet<Integer> prefixLengths = new TreeSet<>(Comparator.reverseOrder());
+
+    private DialTable(List<ServedIdentity> identities, List<DialedService> services) {
+        this.identities = identities;
+        this.services = services;
+        for (int i = 0; i < services.size(); i++) {
+            DialedService service = services.get(i);
+            int order = i;
+            byName.putIfAbsent(service.name(), service);
+            service.intercept().ifPresent(intercept -> intercept.ports().forEach(ports -> add(new Rule(service, intercept, ports, order))));
+        }
+    }
+
+    /** @param intercepts whether to read the services' addresses */
+    public static DialTable of(List<ServedIdentity> identities, boolean intercepts) {
+        return new DialTable(
+                List.copyOf(identities),
+                identities.stream()
+                        .flatMap(identity -> identity.catalog().services().stream()
+                                .filter(Service::mayDial)
+                                .sorted(Comparator.comparing(Service::name))
+                                .map(service -> DialedService.of(identity, service, intercepts)))
+                        .toList());
+    }
+
+    private void add(Rule rule) {
+        Intercept intercept = rule.intercept();
+        intercept.names().forEach(name -> add(name, rule));
+        intercept.domains().forEach(domain -> add(new Domain(domain), rule));
+        for (Network network : intercept.networks()) {
+            add(network, rule);
+            prefixLengths.add(network.prefixLength());
+        }
+    }
+
+    private void add(Object address, Rule rule) {
+        int differing = Integer.SIZE - Integer.numberOfLeadingZeros(rule.ports().low() ^ rule.ports().high());
+        rules.computeIfAbsent(address, key -> new HashMap<>(2))
+                .computeIfAbsent((LEAF | rule.ports().low()) >> differing, node -> new ArrayList<>(1))
+                .add(rule);
+    }
+
+    public List<ServedIdentity> identities() {
+        return identities;
+    }
+
+    /** By identity, then by name. */
+    public List<DialedService> services() {
+        return services;
+    }
+
+    /** The service of this name, of the first identity that may dial one. */
+    public Optional<DialedService> named(String service) {
+        return Optional.ofNullable(byName.get(service));
+    }
+
+    /** The service that intercepts this client. */
+    public Optional<DialedService> find(Client client) {
+        for (Object address : addresses(client)) {
+            Map<Integer, List<Rule>> nodes = rules.get(address);
+            Rule best = nodes == null ? null : best(nodes, client);
+            if (best != null) {
+                return Optional.of(best.service());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static @Nullable Rule best(Map<Integer, List<Rule>> nodes, Client client) {
+        Rule best = null;
+        for (int node = LEAF | client.destination().getPort(); node > 0; node >>= 1) {
+            for (Rule rule : nodes.getOrDefault(node, List.of())) {
+                if (rule.matches(client) && (best == null || BEST.compare(rule, best) < 0)) {
+                    best = rule;
+                }
+            }
+        }
+        return best;
+    }
+
+    /** The keys under which rules for this client may be, the most exact one first. */
+    private List<Object> addresses(Client client) {
+        List<Object> keys = new ArrayList<>();
+        if (!client.hostname().isEmpty()) {
+            String name = Intercept.normalized(client.hostname());
+            keys.add(name);
+            keys.addAll(domainsOf(name));
+        }
+        InetAddress ip = client.destination().getAddress();
+        if (ip != null) {
+            prefixLengths.tailSet(8 * ip.getAddress().length).forEach(length -> keys.add(new Network(ip, length)));
+        }
+        return keys;
+    }
+
+    private static List<Domain> domainsOf(String name) {
+        List<Domain> domains = new ArrayList<>(List.of(new Domain(name)));
+        for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+            domains.add(new Domain(name.substring(dot + 1)));
+        }
+        return domains;
+    }
+
+    /** A service with the longest wildcard above this name, at any port. Its host can look up names there. */
+    public Optional<DialedService> ofWildcard(String name) {
+        return domainsOf(Intercept.normalized(name)).stream()
+                .map(rules::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .flatMap(nodes -> nodes.values().stream().map(list -> list.get(0)).min(Comparator.comparingInt(Rule::order)))
+                .map(Rule::service);
+    }
+}

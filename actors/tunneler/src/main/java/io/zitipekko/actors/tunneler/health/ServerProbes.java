@@ -1,0 +1,131 @@
+package io.zitipekko.actors.tunneler.health;
+
+import io.zitipekko.actors.tunneler.config.HealthCheck;
+import io.zitipekko.transport.dial.DialException;
+import io.zitipekko.transport.dial.TcpDialer;
+import io.zitipekko.transport.tls.SystemRoots;
+import java.io.IOException;
+import java.net.Proxy;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.X509TrustManager;
+import okhttp3.Call;
+import okhttp3.ConnectionPool;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.SharedKillSwitch;
+import org.apache.pekko.stream.SystemMaterializer;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/** Looks at servers once. Thread-safe. */
+public final class ServerProbes {
+    private static final int LARGEST_ANSWER = 256 << 10;
+
+    private final ClassicActorSystemProvider system;
+    private final Executor blocking;
+    private final Supplier<X509TrustManager> trust;
+    /** Null before the first check, because many tunnelers have none, and after a failure of TLS. */
+    private volatile @Nullable OkHttpClient http;
+
+    /**
+     * @param blocking runs HTTP requests, which block
+     * @param trust decides which HTTPS servers prove their names. It is asked again after a failure, because the missing
+     *     authority may have been added
+     */
+    public ServerProbes(ClassicActorSystemProvider system, Executor blocking, Supplier<X509TrustManager> trust) {
+        this.system = system;
+        this.blocking = blocking;
+        this.trust = trust;
+    }
+
+    /** The client for HTTP checks. */
+    OkHttpClient http() {
+        OkHttpClient known = http;
+        if (known == null) {
+            X509TrustManager trusted = trust.get();
+            known = new OkHttpClient.Builder()
+                    .proxy(Proxy.NO_PROXY)
+                    .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
+                    .sslSocketFactory(SystemRoots.tls(trusted).getSocketFactory(), trusted)
+                    // The time-out of the check limits the whole call.
+                    .connectTimeout(Duration.ZERO)
+                    .readTimeout(Duration.ZERO)
+                    .writeTimeout(Duration.ZERO)
+                    .build();
+            http = known;
+        }
+        return known;
+    }
+
+    /** The reason why the server has failed; empty if it is healthy. Never fails. */
+    public CompletionStage<Optional<String>> look(HealthCheck check) {
+        HealthCheck.Probe probe = check.probe();
+        return probe instanceof HealthCheck.Port port
+                ? look(port, check.timeout())
+                : CompletableFuture.supplyAsync(() -> look((HealthCheck.Http) probe, check.timeout()), blocking);
+    }
+
+    private CompletionStage<Optional<String>> look(HealthCheck.Port port, Duration timeout) {
+        // Cancelling the connection at once would also cancel its opening.
+        SharedKillSwitch end = KillSwitches.shared("health-check");
+        return Source.<ByteString>maybe()
+                .via(end.flow())
+                .viaMat(
+                        TcpDialer.get(system)
+                                .dial(port.address().host(), port.address().port(), timeout),
+                        Keep.right())
+                .via(end.flow())
+                .to(Sink.ignore())
+                .run(SystemMaterializer.get(system).materializer())
+                .handle((connection, failure) -> {
+                    end.shutdown();
+                    if (failure == null) {
+                        return Optional.empty();
+                    }
+                    DialException reason = DialException.in(failure);
+                    return Optional.of(port.address() + ": " + (reason == null ? failure : reason.reason()));
+                });
+    }
+
+    private Optional<String> look(HealthCheck.Http wanted, Duration timeout) {
+        try {
+            RequestBody body =
+                    wanted.method().equals("GET") ? null : RequestBody.create(wanted.body(), (MediaType) null);
+            Call call = http().newCall(new Request.Builder()
+                    .url(wanted.url())
+                    .method(wanted.method(), body)
+                    .build());
+            call.timeout().timeout(Math.max(1, timeout.toMillis()), TimeUnit.MILLISECONDS);
+            try (Response response = call.execute()) {
+                if (response.code() != wanted.expectedStatus()) {
+                    return Optional.of(wanted.url() + ": status " + response.code() + " (expected: "
+                            + wanted.expectedStatus() + ")");
+                }
+                return wanted.expectedText().isEmpty()
+                                || response.peekBody(LARGEST_ANSWER).string().contains(wanted.expectedText())
+                        ? Optional.empty()
+                        : Optional.of(wanted.url() + ": the response lacks the expected text");
+            }
+        } catch (SSLException e) {
+            http = null;
+            return Optional.of(wanted.url() + ": " + SystemRoots.explained(e));
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.of(wanted.url() + ": " + e.getMessage());
+        }
+    }
+}

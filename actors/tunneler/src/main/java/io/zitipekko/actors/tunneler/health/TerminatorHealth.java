@@ -1,0 +1,139 @@
+package io.zitipekko.actors.tunneler.health;
+
+import io.zitipekko.actors.tunneler.overlay.Rank;
+import java.util.TreeMap;
+import io.zitipekko.actors.tunneler.config.HealthCheck;
+import io.zitipekko.actors.tunneler.health.Verdicts.Row;
+import io.zitipekko.transport.logging.LogLine;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Repeats the health checks of one terminator. The tunneler starts one for each terminator with checks, and restarts it after a
+ * failure; the terminator then has its configured rank again.
+ */
+public final class TerminatorHealth extends AbstractBehavior<TerminatorHealth.Command> {
+    /** The messages of this actor. */
+    public sealed interface Command {}
+
+    private record Look(int check) implements Command {}
+
+    private record Looked(int check, Optional<String> failure) implements Command {}
+
+    /** Hears of the results. Must not block. */
+    public interface Listener {
+        /** The terminator has a new rank. */
+        void onRank(Rank rank);
+
+        /** A check has begun to fail for this reason, or all pass again. */
+        void onHealth(Optional<String> failure);
+
+        /** The controllers must hear of this result. */
+        void onEvent(boolean passed);
+    }
+
+    private final TimerScheduler<Command> timers;
+    private final String service;
+    private final List<HealthCheck> checks;
+    private final List<Row> rows = new ArrayList<>();
+    /** The reasons of the checks that fail, by their index. */
+    private final TreeMap<Integer, String> failures = new TreeMap<>();
+
+    private final Verdicts verdicts;
+    private final Function<HealthCheck, CompletionStage<Optional<String>>> probes;
+    private final Clock clock;
+    private final Listener listener;
+
+    private TerminatorHealth(
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            String service,
+            List<HealthCheck> checks,
+            Rank configured,
+            Function<HealthCheck, CompletionStage<Optional<String>>> probes,
+            Clock clock,
+            Listener listener) {
+        super(context);
+        this.timers = timers;
+        this.service = service;
+        this.checks = checks;
+        this.verdicts = new Verdicts(configured);
+        this.probes = probes;
+        this.clock = clock;
+        this.listener = listener;
+        // After a restart of this actor, the results of before no longer count.
+        listener.onRank(configured);
+        listener.onHealth(Optional.empty());
+        for (int i = 0; i < checks.size(); i++) {
+            rows.add(new Row());
+            context.getSelf().tell(new Look(i));
+        }
+    }
+
+    /** @param configured the rank without the checks */
+    public static Behavior<Command> create(
+            String service,
+            List<HealthCheck> checks,
+            Rank configured,
+            Function<HealthCheck, CompletionStage<Optional<String>>> probes,
+            Clock clock,
+            Listener listener) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new TerminatorHealth(context, timers, service, checks, configured, probes, clock, listener)));
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(Look.class, this::onLook)
+                .onMessage(Looked.class, this::onLooked)
+                .build();
+    }
+
+    private Behavior<Command> onLook(Look look) {
+        getContext()
+                .pipeToSelf(
+                        probes.apply(checks.get(look.check())),
+                        (failure, broken) -> new Looked(
+                                look.check(), broken == null ? failure : Optional.of(String.valueOf(broken))));
+        return this;
+    }
+
+    private Behavior<Command> onLooked(Looked looked) {
+        HealthCheck check = checks.get(looked.check());
+        Row row = rows.get(looked.check());
+        boolean passed = looked.failure().isEmpty();
+        boolean wasPassing = row.isPassing();
+        row.add(passed, clock.instant());
+        if (passed != wasPassing) {
+            failures.compute(looked.check(), (index, before) -> looked.failure().orElse(null));
+            listener.onHealth(failures.values().stream().findFirst());
+            LogLine.info(getContext().getLog())
+                    .serviceName(service)
+                    .log(
+                            "service {}: health check {}",
+                            service,
+                            looked.failure().map(reason -> "failed: " + reason).orElse("passed"));
+        }
+        Rank before = verdicts.rank();
+        boolean event = verdicts.judge(check, row, clock.instant());
+        if (!verdicts.rank().equals(before)) {
+            listener.onRank(verdicts.rank());
+        }
+        if (event) {
+            listener.onEvent(passed);
+        }
+        timers.startSingleTimer(looked.check(), new Look(looked.check()), check.interval());
+        return this;
+    }
+}

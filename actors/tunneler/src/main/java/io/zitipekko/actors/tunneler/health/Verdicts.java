@@ -1,0 +1,85 @@
+package io.zitipekko.actors.tunneler.health;
+
+import io.zitipekko.actors.tunneler.overlay.Rank;
+import io.zitipekko.actors.tunneler.overlay.Precedence;
+import io.zitipekko.actors.tunneler.config.HealthCheck;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Turns the results of one terminator's checks into its rank. Not thread-safe. */
+final class Verdicts {
+    /** The results of one check in a row. */
+    static final class Row {
+        private boolean passing;
+        private int length;
+        private Instant since = Instant.EPOCH;
+
+        void add(boolean passed, Instant now) {
+            if (length == 0 || passed != passing) {
+                passing = passed;
+                length = 0;
+                since = now;
+            }
+            length++;
+        }
+
+        /** A server counts as healthy until its first check. */
+        boolean isPassing() {
+            return length == 0 || passing;
+        }
+
+        private boolean triggers(HealthCheck.Action action, Instant now) {
+            boolean right =
+                    switch (action.trigger()) {
+                        case PASS -> passing;
+                        case FAIL -> !passing;
+                        case CHANGE -> length == 1;
+                    };
+            return right
+                    && length >= action.consecutiveEvents()
+                    && Duration.between(since, now).compareTo(action.duration()) >= 0;
+        }
+    }
+
+    private final Rank configured;
+    private Rank rank;
+
+    Verdicts(Rank configured) {
+        this.configured = configured;
+        this.rank = configured;
+    }
+
+    Rank rank() {
+        return rank;
+    }
+
+    /**
+     * Applies the actions that are due after a result.
+     *
+     * @return whether the controllers must hear of the result
+     */
+    boolean judge(HealthCheck check, Row row, Instant now) {
+        boolean event = false;
+        int cost = rank.cost();
+        Precedence precedence = rank.precedence();
+        for (HealthCheck.Action action : check.actions()) {
+            if (!row.triggers(action, now)) {
+                continue;
+            }
+            HealthCheck.Effect effect = action.effect();
+            if (effect instanceof HealthCheck.MarkHealthy) {
+                precedence = configured.precedence();
+            } else if (effect instanceof HealthCheck.MarkUnhealthy) {
+                precedence = Precedence.FAILED;
+            } else if (effect instanceof HealthCheck.SendEvent) {
+                event = true;
+            } else if (effect instanceof HealthCheck.ChangeCost change
+                    // While the terminator has failed, its cost does not grow, so that it recovers soon.
+                    && (change.by() < 0 || rank.precedence() != Precedence.FAILED)) {
+                cost = Math.max(configured.cost(), Math.min(Rank.MAX_COST, cost + change.by()));
+            }
+        }
+        rank = new Rank(cost, precedence);
+        return event;
+    }
+}

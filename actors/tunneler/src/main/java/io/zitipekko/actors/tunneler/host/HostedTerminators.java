@@ -1,0 +1,67 @@
+package io.zitipekko.actors.tunneler.host;
+
+import io.zitipekko.actors.tunneler.config.HostTerminator;
+import io.zitipekko.actors.tunneler.overlay.Binding;
+import io.zitipekko.actors.tunneler.overlay.Overlay;
+import io.zitipekko.actors.tunneler.overlay.Rank;
+import io.zitipekko.actors.tunneler.overlay.Terminator;
+import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import io.zitipekko.actors.tunneler.host.WantedTerminators.Place;
+import io.zitipekko.actors.tunneler.host.WantedTerminators.Unhosted;
+import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
+
+/** An engine's terminators. Only {@link TunnelHosting} changes them, and they outlive its restarts. */
+public final class HostedTerminators {
+    /**
+     * @param wanted its config now, which dials read
+     * @param rank after the health checks
+     * @param failedCheck the reason of a health check that fails
+     */
+    record Hosted(Terminator terminator, AtomicReference<Wanted> wanted, Rank rank, Optional<String> failedCheck) {
+        Wanted now() {
+            return Objects.requireNonNull(wanted.get());
+        }
+    }
+
+    final Map<Place, Hosted> all = new ConcurrentHashMap<>();
+    volatile List<Unhosted> unhosted = List.of();
+
+    /** What this identity hosts and what it cannot, by name. */
+    public List<TunnelStatus.Hosted> status(Overlay identity) {
+        Stream<TunnelStatus.Hosted> hosted = all.entrySet().stream()
+                .filter(entry -> entry.getKey().identity().equals(identity))
+                .sorted(Comparator.comparingInt(entry -> entry.getKey().index()))
+                .map(entry -> status(entry.getValue()));
+        Stream<TunnelStatus.Hosted> others = unhosted.stream()
+                .filter(service -> service.identity().equals(identity))
+                .map(service -> new TunnelStatus.Hosted(service.service(), "", "", 0, "", service.reason(), ""));
+        return Stream.concat(hosted, others)
+                .sorted(Comparator.comparing(TunnelStatus.Hosted::service))
+                .toList();
+    }
+
+    private static TunnelStatus.Hosted status(Hosted hosted) {
+        Binding binding = hosted.now().binding();
+        return new TunnelStatus.Hosted(
+                binding.service().name(),
+                binding.server(),
+                binding.instance(),
+                hosted.rank().cost(),
+                hosted.rank().precedence().text(),
+                hosted.terminator().problem().orElse(""),
+                hosted.failedCheck().orElse(""));
+    }
+
+    /** The configs of all terminators. A front end that intercepts must leave their servers alone. */
+    public List<HostTerminator> configs() {
+        return all.values().stream().map(hosted -> hosted.now().config()).toList();
+    }
+}

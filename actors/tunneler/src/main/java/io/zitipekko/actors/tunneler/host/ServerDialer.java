@@ -1,0 +1,94 @@
+package io.zitipekko.actors.tunneler.host;
+
+import io.zitipekko.actors.tunneler.circuit.OpenCircuits;
+import io.zitipekko.actors.tunneler.config.AppData;
+import io.zitipekko.actors.tunneler.config.HostTerminator;
+import io.zitipekko.actors.tunneler.overlay.Circuit;
+import io.zitipekko.actors.tunneler.overlay.IncomingDial;
+import io.zitipekko.actors.tunneler.overlay.Overlay;
+import io.zitipekko.actors.tunneler.overlay.Service;
+import io.zitipekko.actors.tunneler.status.Counts;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.control.RouteException;
+import io.zitipekko.transport.dial.TcpConnection;
+import io.zitipekko.transport.text.Explanation;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
+import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
+
+/** Connects the clients of hosted services to their servers, on the thread that brings the dial. Thread-safe. */
+public final class ServerDialer {
+    private static final InetSocketAddress NOWHERE = new InetSocketAddress(0);
+    private static final TransportAddress RESOLVER = new TransportAddress("udp", "resolver", 0);
+
+    private final ClassicActorSystemProvider system;
+    private final HostSettings settings;
+    private final OpenCircuits circuits;
+    private final Counts counts;
+
+    private record Server(TransportAddress address, Flow<ByteString, ByteString, CompletionStage<TcpConnection>> flow) {}
+
+    public ServerDialer(ClassicActorSystemProvider system, HostSettings settings, OpenCircuits circuits, Counts counts) {
+        this.system = system;
+        this.settings = settings;
+        this.circuits = circuits;
+        this.counts = counts;
+    }
+
+    void serve(Overlay identity, Wanted terminator, IncomingDial dial) {
+        Service service = terminator.binding().service();
+        Server server;
+        try {
+            server = server(terminator.config(), dial);
+            circuits.reserve();
+        } catch (RouteException e) {
+            counts.refused(service.name(), "", e.getMessage());
+            dial.refuse(e);
+            return;
+        }
+        Circuit circuit = dial.connect(server.address(), server.flow());
+        circuits.add(new OpenCircuits.Right(identity, service.id(), true), circuit);
+        circuit.opened().whenComplete((opened, failure) -> {
+            if (failure == null) {
+                counts.hosted();
+            } else {
+                counts.refused(service.name(), "", Explanation.of(failure));
+            }
+        });
+    }
+
+    private Server server(HostTerminator config, IncomingDial dial) {
+        AppData client = config.client(dial.appData());
+        if (client.looksUpNames() && settings.resolver().isPresent()) {
+            return new Server(
+                    RESOLVER,
+                    settings.resolver()
+                            .get()
+                            .apply(config.target()::allows)
+                            .mapMaterializedValue(any -> CompletableFuture.completedFuture(new TcpConnection(NOWHERE, NOWHERE))));
+        }
+        TransportAddress server = config.target().server(client);
+        if (config.proxy().isPresent() && !server.type().equals("tcp")) {
+            throw new RouteException(RouteErrorCode.GENERIC, server + " cannot be reached through a proxy (expected: tcp)");
+        }
+        Duration left = dial.timeLeft();
+        Duration limit = config.connectTimeout();
+        Duration timeout = limit.isZero() || left.compareTo(limit) < 0 ? left : limit;
+        if (timeout.isZero()) {
+            throw new RouteException(RouteErrorCode.DIAL_TIMED_OUT, "no time left to dial " + server);
+        }
+        Optional<InetSocketAddress> source = config.source(client);
+        return new Server(
+                server,
+                config.proxy()
+                        .map(proxy -> proxy.to(system, server.host(), server.port(), timeout))
+                        .orElseGet(() -> settings.sockets().to(system, server, source, timeout)));
+    }
+}

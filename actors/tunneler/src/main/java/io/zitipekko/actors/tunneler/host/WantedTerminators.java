@@ -1,0 +1,72 @@
+package io.zitipekko.actors.tunneler.host;
+
+import io.zitipekko.actors.tunneler.config.HostTerminator;
+import io.zitipekko.actors.tunneler.config.Template;
+import io.zitipekko.actors.tunneler.overlay.Binding;
+import io.zitipekko.actors.tunneler.overlay.Catalog;
+import io.zitipekko.actors.tunneler.overlay.Overlay;
+import io.zitipekko.actors.tunneler.overlay.Rank;
+import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.actors.tunneler.overlay.Service;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The terminators that the identities' services want.
+ *
+ * @param unhosted the services that an identity may bind and that have none
+ */
+record WantedTerminators(Map<Place, Wanted> terminators, List<Unhosted> unhosted) {
+    /** What stays the same while a terminator changes. */
+    record Place(Overlay identity, String service, int index) {}
+
+    /** @param binding with the rank before health checks */
+    record Wanted(Binding binding, HostTerminator config) {}
+
+    /** @param subject the sentence that the reason explains */
+    record Unhosted(Overlay identity, String service, String subject, String reason) {}
+
+    static WantedTerminators of(List<ServedIdentity> identities, HostSettings settings) {
+        WantedTerminators wanted = new WantedTerminators(new LinkedHashMap<>(), new ArrayList<>());
+        for (ServedIdentity identity : identities) {
+            identity.catalog().services().stream()
+                    .filter(Service::mayBind)
+                    .forEach(service -> wanted.add(identity, service, settings));
+        }
+        return wanted;
+    }
+
+    private void add(ServedIdentity identity, Service service, HostSettings settings) {
+        List<HostTerminator> configs;
+        try {
+            configs = settings.terminators().apply(service);
+        } catch (IllegalArgumentException e) {
+            unhosted.add(new Unhosted(identity.overlay(), service.name(), "cannot be hosted here", String.valueOf(e.getMessage())));
+            return;
+        }
+        if (configs.isEmpty()) {
+            unhosted.add(new Unhosted(
+                    identity.overlay(), service.name(), "is not hosted here", "it has no host.v1 or host.v2 config to specify its server"));
+        }
+        Catalog catalog = identity.catalog();
+        for (int i = 0; i < configs.size(); i++) {
+            HostTerminator config = configs.get(i);
+            Rank rank = new Rank(
+                    service.cost().orElse(config.cost().orElse(catalog.defaultRank().cost())),
+                    service.precedence().or(config::precedence).orElse(catalog.defaultRank().precedence()));
+            String instance = config.named() ? catalog.name() : Template.fill(config.instance(), catalog, Map.of());
+            terminators.put(
+                    new Place(identity.overlay(), service.id(), i),
+                    new Wanted(new Binding(service, i, instance, rank, config.maxRouters(), config.target().toString()), config));
+        }
+    }
+
+    /** The reasons for services that are not hosted, by the sentence that they explain. */
+    Map<String, String> unusable() {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        unhosted.forEach(each -> reasons.put("service " + each.service() + " " + each.subject(), each.reason()));
+        return reasons;
+    }
+}

@@ -1,0 +1,23 @@
+package io.zitipekko.actors.tunneler.overlay;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An identity and the services that it may use.
+ *
+ * @param name the identity's name
+ * @param appData JSON object with data of the identity; may be empty
+ * @param defaultRank for terminators whose config names no cost or precedence
+ * @param problem why the identity can use no service at all, for example before the first answer of a controller
+ */
+public record Catalog(String name, String appData, Rank defaultRank, List<Service> services, Optional<String> problem) {
+    public Catalog {
+        services = List.copyOf(services);
+    }
+
+    /** The catalog of an identity that can use no service for this reason. */
+    public static Catalog unavailable(String reason) {
+        return new Catalog("", "", Rank.DEFAULT, List.of(), Optional.of(reason));
+    }
+}

@@ -1,0 +1,36 @@
+package io.zitipekko.actors.tunneler.overlay;
+
+import io.zitipekko.transport.address.TransportAddress;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
+
+/** One identity's access to the network. Thread-safe, and no method blocks. */
+public interface Overlay {
+    /** The identity and its services as they are now. May take time in proportion to the services. */
+    Catalog catalog();
+
+    /**
+     * Calls the listener whenever the catalog may have changed. The listener must not block.
+     *
+     * @return removes the listener
+     */
+    Runnable onChange(Runnable listener);
+
+    /** The controllers and routers that it connects to, as far as they are known now. Cheap. */
+    Set<TransportAddress> nodes();
+
+    /**
+     * Opens a circuit. Materialize the flow once, and at once. It fails if the circuit cannot be opened. The end of its
+     * input half-closes the circuit.
+     */
+    Flow<ByteString, ByteString, Circuit> dial(Dial dial);
+
+    /**
+     * Hosts a terminator until it is closed, and retries by itself.
+     *
+     * @param clients gets each dial and answers it; must not block
+     */
+    Terminator host(Binding binding, Consumer<IncomingDial> clients);
+}

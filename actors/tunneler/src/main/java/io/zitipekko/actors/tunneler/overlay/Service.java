@@ -1,0 +1,27 @@
+package io.zitipekko.actors.tunneler.overlay;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * A service as one identity sees it.
+ *
+ * @param encrypted whether it requires end-to-end encryption
+ * @param configs JSON texts by the name of their type
+ * @param cost the identity's own cost for hosting this service; it overrides the configs
+ * @param precedence likewise
+ */
+public record Service(
+        String id,
+        String name,
+        boolean encrypted,
+        boolean mayDial,
+        boolean mayBind,
+        Map<String, String> configs,
+        OptionalInt cost,
+        Optional<Precedence> precedence) {
+    public Service {
+        configs = Map.copyOf(configs);
+    }
+}

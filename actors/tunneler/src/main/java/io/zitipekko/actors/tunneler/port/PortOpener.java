@@ -1,0 +1,101 @@
+package io.zitipekko.actors.tunneler.port;
+
+import io.zitipekko.actors.tunneler.dial.Dials;
+import io.zitipekko.actors.tunneler.overlay.Circuit;
+import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.dial.LocalInterface;
+import io.zitipekko.transport.eventloop.KeepAlive;
+import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.refusal.RefusalLimiter;
+import io.zitipekko.transport.text.Cause;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.stream.ActorAttributes;
+import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.SystemMaterializer;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Tcp;
+import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens the TCP or UDP port of a service, and gives each client a circuit. */
+public final class PortOpener {
+    /** The system lowers it to its own limit. Clients beyond it wait a second or longer. */
+    private static final int BACKLOG = 4_096;
+
+    private PortOpener() {}
+
+    /** Opens the port. Fails if another program uses it. */
+    static CompletionStage<OpenPort> open(ClassicActorSystemProvider system, ServicePort port, Dials dials, Duration udpIdle) {
+        try {
+            InetSocketAddress at = new InetSocketAddress(local(port.bind().host()), port.bind().port());
+            return open(system, port.service(), Protocol.of(port.bind().type()), at, dials, udpIdle);
+        } catch (IOException | RuntimeException e) {
+            // A port that cannot be opened must not end the others.
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Opens a port that stays open, whether or not an identity may dial the service. */
+    public static CompletionStage<OpenPort> open(
+            ClassicActorSystemProvider system, String service, Protocol protocol, InetSocketAddress at, Dials dials, Duration udpIdle) {
+        return protocol == Protocol.UDP
+                ? new DatagramPort(system, dials, service, client -> dials.named(service, client), udpIdle, DatagramPort.MOST_SENDERS)
+                        .open(at)
+                : connections(system, service, dials, at);
+    }
+
+    /** @param binding an IP address, {@code localhost}, or the name of a network interface */
+    private static InetAddress local(String binding) throws IOException {
+        if (AddressPattern.isLiteral(binding) || binding.equals("localhost")) {
+            return InetAddress.getByName(binding);
+        }
+        NetworkInterface found = NetworkInterface.getByName(binding);
+        return Optional.ofNullable(found).stream()
+                .flatMap(network -> LocalInterface.addresses(network).stream())
+                .min(Comparator.comparing(address -> address.getAddress().length))
+                .orElseThrow(() -> new IOException("this machine has no network interface '" + binding
+                        + "' with an address (expected: its name or an IP address)"));
+    }
+
+    private static CompletionStage<OpenPort> connections(
+            ClassicActorSystemProvider system, String service, Dials dials, InetSocketAddress at) {
+        Materializer streams = SystemMaterializer.get(system).materializer();
+        return Tcp.get(system.classicSystem())
+                .bind(
+                        at.getAddress().getHostAddress(),
+                        at.getPort(),
+                        BACKLOG,
+                        List.of(KeepAlive.OPTION),
+                        true,
+                        Optional.empty())
+                .to(Sink.foreach(connection -> {
+                    Client client = new Client(Protocol.TCP, connection.remoteAddress(), connection.localAddress());
+                    connection
+                            .flow()
+                            .join(dials.named(service, client))
+                            .withAttributes(Circuit.EVENT_LOOP)
+                            .run(streams);
+                }))
+                .run(streams)
+                .thenApply(binding -> new OpenPort(
+                        binding.localAddress(),
+                        () -> binding.unbind().thenApply(unbound -> Done.getInstance()),
+                        binding.whenUnbound()));
+    }
+}

@@ -1,0 +1,23 @@
+package io.zitipekko.actors.tunneler.port;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The ports of an engine. A service's config {@code proxy.v1} overrides its ports here.
+ *
+ * @param binding the address for a {@code proxy.v1} that names none
+ * @param udpIdle a UDP flow ends after this time without a datagram
+ * @param dialer what messages call the identity, such as "this router"
+ */
+public record PortSettings(List<ServicePort> ports, String binding, Duration udpIdle, String dialer) {
+    /** The config type that names a service's ports. */
+    public static final String CONFIG = "proxy.v1";
+
+    /** As in OpenZiti's Go tunneler. */
+    public static final Duration UDP_IDLE = Duration.ofMinutes(5);
+
+    public PortSettings {
+        ports = List.copyOf(ports);
+    }
+}

@@ -1,0 +1,214 @@
+package io.zitipekko.actors.tunneler.port;
+
+import io.zitipekko.actors.tunneler.dial.Dials;
+import io.zitipekko.actors.tunneler.status.ChangeLog;
+import java.util.HashSet;
+import java.util.Set;
+import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Explanation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens the ports of services while the policies let an identity dial them. The engine starts one and restarts it after a
+ * failure, which opens the ports anew.
+ */
+public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
+    private static final Logger LOG = LoggerFactory.getLogger(ServicePorts.class);
+
+    /** The messages of this actor. */
+    public sealed interface Command {}
+
+    /** The table of services has changed. */
+    public enum Compare implements Command {
+        INSTANCE
+    }
+
+    private record Opened(ServicePort port, OpenPort opened) implements Command {}
+
+    private record Failed(ServicePort port, Throwable reason) implements Command {}
+
+    private record Closed(ServicePort port) implements Command {}
+
+    private record Ended(ServicePort port, OpenPort opened) implements Command {}
+
+    private static final Duration SETTLING = Duration.ofMillis(50);
+    /** Time until the next try at a port that another program uses. */
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
+
+    /** Beyond this number of ports, the line for each is a debug line. */
+    private static final int MAX_LOGGED = 100;
+
+    private final TimerScheduler<Command> timers;
+    private final PortSettings settings;
+    private final Dials dials;
+    private final PortStates states;
+    private final LogOnce unusable = new LogOnce();
+    /** The open ports. Those that are being opened or closed have no value. */
+    private final Map<ServicePort, Optional<OpenPort>> ports = new HashMap<>();
+
+    private ServicePorts(
+            ActorContext<Command> context, TimerScheduler<Command> timers, PortSettings settings, Dials dials, PortStates states) {
+        super(context);
+        this.timers = timers;
+        this.settings = settings;
+        this.dials = dials;
+        this.states = states;
+        context.getSelf().tell(Compare.INSTANCE);
+    }
+
+    public static Behavior<Command> create(PortSettings settings, Dials dials, PortStates states) {
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new ServicePorts(context, timers, settings, dials, states)));
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessageEquals(Compare.INSTANCE, this::onCompare)
+                .onMessage(Opened.class, this::onOpened)
+                .onMessage(Failed.class, this::onFailed)
+                .onMessage(Closed.class, this::onClosed)
+                .onMessage(Ended.class, this::onEnded)
+                .onSignal(PreRestart.class, signal -> onEnd())
+                .onSignal(PostStop.class, signal -> onEnd())
+                .build();
+    }
+
+    private Behavior<Command> onCompare() {
+        WantedPorts wanted = WantedPorts.of(dials.table(), settings);
+        if (wanted.ports().size() > MAX_LOGGED && wanted.ports().size() != states.wanted.ports().size()) {
+            LOG.info("offering services at {} ports (ZITI_PEKKO_LOG=DEBUG lists them)", wanted.ports().size());
+        }
+        states.wanted = wanted;
+        try (ChangeLog log = new ChangeLog(LOG)) {
+            unusable.logNew(log::warn, wanted.unusable());
+        }
+        states.failures.keySet().retainAll(wanted.ports());
+        // A number may still belong to a port that closes, e.g. after the service got another name.
+        Set<String> beingLeft = new HashSet<>();
+        Map.copyOf(ports).forEach((port, open) -> {
+            if (!wanted.ports().contains(port)) {
+                beingLeft.add(number(port));
+                open.ifPresent(opened -> close(port, opened));
+            }
+        });
+        wanted.ports().stream()
+                .filter(port -> !ports.containsKey(port) && !beingLeft.contains(number(port)))
+                .forEach(this::open);
+        return this;
+    }
+
+    private static String number(ServicePort port) {
+        return port.bind().type() + port.bind().port();
+    }
+
+    /** Many ports may close together, and one comparison serves them all. */
+    private Behavior<Command> compareSoon() {
+        if (!timers.isTimerActive(Compare.INSTANCE)) {
+            timers.startSingleTimer(Compare.INSTANCE, Compare.INSTANCE, SETTLING);
+        }
+        return this;
+    }
+
+    private LogLine info() {
+        return ports.size() > MAX_LOGGED ? LogLine.debug(LOG) : LogLine.info(LOG);
+    }
+
+    private void open(ServicePort port) {
+        ports.put(port, Optional.empty());
+        getContext()
+                .pipeToSelf(
+                        PortOpener.open(getContext().getSystem(), port, dials, settings.udpIdle()),
+                        (opened, failure) -> failure == null ? new Opened(port, opened) : new Failed(port, failure));
+    }
+
+    private Behavior<Command> onOpened(Opened opened) {
+        ServicePort port = opened.port();
+        if (ports.getOrDefault(port, Optional.empty()).isPresent()) {
+            // It was being opened when this actor restarted.
+            opened.opened().close();
+            return this;
+        }
+        ports.put(port, Optional.of(opened.opened()));
+        getContext().pipeToSelf(opened.opened().ended(), (done, failure) -> new Ended(port, opened.opened()));
+        states.failures.remove(port);
+        states.listening.add(port);
+        info().serviceName(port.service()).log("service {} is listening at {}", port.service(), port.bind());
+        if (!states.wanted.ports().contains(port)) {
+            close(port, opened.opened());
+        }
+        return this;
+    }
+
+    private Behavior<Command> onFailed(Failed failed) {
+        ServicePort port = failed.port();
+        if (!ports.remove(port, Optional.empty())) {
+            return this;
+        }
+        if (!states.wanted.ports().contains(port)) {
+            return compareSoon();
+        }
+        String reason = Explanation.of(failed.reason());
+        if (!reason.equals(states.failures.put(port, reason))) {
+            LogLine.warn(LOG)
+                    .serviceName(port.service())
+                    .log(
+                            "service {} cannot listen at {}, retrying every {} s: {}",
+                            port.service(),
+                            port.bind(),
+                            RETRY_AFTER.toSeconds(),
+                            reason);
+        }
+        timers.startSingleTimer("retry", Compare.INSTANCE, RETRY_AFTER);
+        return this;
+    }
+
+    private void close(ServicePort port, OpenPort open) {
+        ports.put(port, Optional.empty());
+        getContext().pipeToSelf(open.close(), (done, failure) -> new Closed(port));
+        states.listening.remove(port);
+        info()
+                .serviceName(port.service())
+                .log("service {} is no longer listening at {}", port.service(), port.bind());
+    }
+
+    private Behavior<Command> onClosed(Closed closed) {
+        ports.remove(closed.port(), Optional.empty());
+        return compareSoon();
+    }
+
+    /** Opens a port again that has ended by itself. One that this actor closes has no value any more. */
+    private Behavior<Command> onEnded(Ended ended) {
+        if (ports.remove(ended.port(), Optional.of(ended.opened()))) {
+            states.listening.remove(ended.port());
+            LogLine.warn(LOG)
+                    .serviceName(ended.port().service())
+                    .log(
+                            "service {}: its port {} closed, reopening it",
+                            ended.port().service(),
+                            ended.port().bind());
+            return compareSoon();
+        }
+        return this;
+    }
+
+    private Behavior<Command> onEnd() {
+        ports.values().forEach(open -> open.ifPresent(port -> port.close()));
+        states.listening.clear();
+        return this;
+    }
+}

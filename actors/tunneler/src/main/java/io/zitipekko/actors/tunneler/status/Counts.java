@@ -1,0 +1,64 @@
+package io.zitipekko.actors.tunneler.status;
+
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Counts an engine's connections and flows, and keeps its last refusals. Thread-safe. */
+public final class Counts {
+    private static final int KEPT_REFUSALS = 50;
+    /** Reasons quote what peers have sent. */
+    private static final int MAX_REASON = 500;
+
+    private final InstantSource clock;
+    private final LongAdder dialed = new LongAdder();
+    private final LongAdder hosted = new LongAdder();
+    private final LongAdder refused = new LongAdder();
+    private final LongAdder overLimit = new LongAdder();
+    private final LongAdder dropped = new LongAdder();
+    private final ArrayDeque<TunnelStatus.Refusal> refusals = new ArrayDeque<>();
+
+    public Counts(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    public void dialed() {
+        dialed.increment();
+    }
+
+    public void hosted() {
+        hosted.increment();
+    }
+
+    public void droppedDatagram() {
+        dropped.increment();
+    }
+
+    /** The next refusal is due to a limit. */
+    public void overLimit() {
+        overLimit.increment();
+    }
+
+    /** See {@link TunnelStatus.Refusal}. */
+    public synchronized void refused(String service, String client, String reason) {
+        refused.increment();
+        String text = reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) : reason;
+        TunnelStatus.Refusal last = refusals.peekLast();
+        long before = last != null && last.service().equals(service) && last.reason().equals(text)
+                ? refusals.removeLast().count()
+                : 0;
+        refusals.add(new TunnelStatus.Refusal(clock.instant(), service, client, text, before + 1));
+        if (refusals.size() > KEPT_REFUSALS) {
+            refusals.remove();
+        }
+    }
+
+    public TunnelStatus.Counters counters(long open) {
+        return new TunnelStatus.Counters(open, dialed.sum(), hosted.sum(), refused.sum(), overLimit.sum(), dropped.sum());
+    }
+
+    public synchronized List<TunnelStatus.Refusal> refusals() {
+        return List.copyOf(refusals);
+    }
+}
