@@ -20,6 +20,7 @@ import io.zitipekko.command.pki.PkiCommand;
 import io.zitipekko.command.quickstart.QuickstartCommand;
 import io.zitipekko.command.run.ControllerCommand;
 import io.zitipekko.command.run.RouterCommand;
+import io.zitipekko.command.tunnel.TunnelCommand;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.version.ProductVersion;
@@ -55,6 +56,7 @@ import picocli.CommandLine.Command;
     Shortcuts.Run.class,
     ProxyCommand.class,
     HostCommand.class,
+    TunnelCommand.class,
     ExplainCommand.class,
     PingCommand.class,
     StatusCommand.class,
@@ -102,7 +104,7 @@ public final class Main {
             QuickstartCommand.quietenNodes();
         }
         boolean node = Set.of("controller", "router").contains(command.get(0));
-        if (node && command.get(1).equals("run") && isVerbose(args)) {
+        if ((node && command.get(1).equals("run") || command.get(0).equals("tunnel")) && isVerbose(args)) {
             System.setProperty(QuickstartCommand.LOG_LEVEL, "DEBUG");
         }
         ProcessLog.start();

@@ -1,6 +1,5 @@
 package io.zitipekko.actors.router;
 
-import java.util.HashSet;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.fleet.FleetTls;
 import io.zitipekko.actors.model.id.EntityId;
@@ -61,6 +60,7 @@ import io.zitipekko.transport.xgress.end.CircuitMemory;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -268,7 +268,9 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
     private Set<TransportAddress> dialedNodes() {
         Set<TransportAddress> nodes = new HashSet<>(settings.controllers().endpoints());
         connections.status().forEach(controller -> nodes.add(controller.address()));
-        links.all().stream().filter(link -> link.isDialed()).forEach(link -> nodes.add(TransportAddress.parse(link.dialAddress)));
+        links.all().stream()
+                .filter(link -> link.isDialed())
+                .forEach(link -> nodes.add(TransportAddress.parse(link.dialAddress)));
         return nodes;
     }
 

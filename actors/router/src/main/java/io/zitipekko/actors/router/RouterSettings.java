@@ -1,9 +1,9 @@
 package io.zitipekko.actors.router;
 
-import io.zitipekko.actors.tunneler.port.PortSettings;
-import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.tunneler.port.PortSettings;
+import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.HttpProxy;

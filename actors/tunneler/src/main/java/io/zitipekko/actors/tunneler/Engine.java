@@ -36,7 +36,8 @@ public final class Engine implements AutoCloseable {
     private final EngineState state;
     private final ActorRef<EngineActor.Command> actor;
 
-    private Engine(EngineSettings settings, Function<Behavior<EngineActor.Command>, ActorRef<EngineActor.Command>> spawn) {
+    private Engine(
+            EngineSettings settings, Function<Behavior<EngineActor.Command>, ActorRef<EngineActor.Command>> spawn) {
         this.state = new EngineState(settings);
         this.actor = spawn.apply(EngineActor.create(state));
     }
@@ -48,7 +49,9 @@ public final class Engine implements AutoCloseable {
 
     /** Starts an engine that stops with the system. */
     public static Engine start(ActorSystem<?> system, EngineSettings settings) {
-        return new Engine(settings, behavior -> system.systemActorOf(behavior, "tunnel-" + STARTED.incrementAndGet(), Props.empty()));
+        return new Engine(
+                settings,
+                behavior -> system.systemActorOf(behavior, "tunnel-" + STARTED.incrementAndGet(), Props.empty()));
     }
 
     /**
@@ -103,7 +106,8 @@ public final class Engine implements AutoCloseable {
         Map<String, List<TunnelStatus.Dialed>> dialed = table.services().stream()
                 .collect(Collectors.groupingBy(
                         service -> service.identity().key(),
-                        Collectors.mapping(service -> status(service, listening, portProblems), Collectors.toUnmodifiableList())));
+                        Collectors.mapping(
+                                service -> status(service, listening, portProblems), Collectors.toUnmodifiableList())));
         return new TunnelStatus(
                 table.identities().stream()
                         .map(identity -> new TunnelStatus.Identity(
@@ -117,18 +121,27 @@ public final class Engine implements AutoCloseable {
                 state.counts.refusals());
     }
 
-    private TunnelStatus.Dialed status(DialedService service, Map<String, List<String>> listening, Map<String, String> portProblems) {
+    private TunnelStatus.Dialed status(
+            DialedService service, Map<String, List<String>> listening, Map<String, String> portProblems) {
         Optional<Intercept> intercept = service.intercept();
         List<String> ports = List.copyOf(listening.getOrDefault(service.name(), List.of()));
         boolean unreachable = state.settings.intercepts() && intercept.isEmpty() && ports.isEmpty();
         return new TunnelStatus.Dialed(
                 service.name(),
-                intercept.stream().flatMap(config -> config.protocols().stream()).map(Protocol::text).toList(),
+                intercept.stream()
+                        .flatMap(config -> config.protocols().stream())
+                        .map(Protocol::text)
+                        .toList(),
                 intercept.map(Intercept::addresses).orElse(List.of()),
-                intercept.stream().flatMap(config -> config.ports().stream()).map(PortRange::toString).toList(),
+                intercept.stream()
+                        .flatMap(config -> config.ports().stream())
+                        .map(PortRange::toString)
+                        .toList(),
                 ports,
                 service.problem()
-                        .orElse(portProblems.getOrDefault(service.name(), unreachable ? "it has no intercept.v1 config to specify its addresses" : "")));
+                        .orElse(portProblems.getOrDefault(
+                                service.name(),
+                                unreachable ? "it has no intercept.v1 config to specify its addresses" : "")));
     }
 
     /** Stops following the identities. Terminators and circuits stay until their overlays end. */

@@ -7,6 +7,7 @@ import io.zitipekko.actors.tunneler.host.ServerDialer;
 import io.zitipekko.actors.tunneler.host.TunnelHosting;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.port.ServicePorts;
+import io.zitipekko.transport.tls.SystemRoots;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import io.zitipekko.transport.tls.SystemRoots;
 
 /**
  * Reads the catalogs that have changed and puts them into force: it closes the circuits whose right is lost, replaces the
@@ -60,20 +60,31 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         super(context);
         this.timers = timers;
         this.state = state;
-        this.hosting = state.settings.hosting().map(settings -> context.spawn(
-                Behaviors.supervise(hosting(context.getSystem(), state, settings)).onFailure(RESTART), "hosting"));
-        this.ports = state.settings.ports().map(settings -> context.spawn(
-                Behaviors.supervise(ServicePorts.create(settings, state.dials, state.ports)).onFailure(RESTART), "ports"));
+        this.hosting = state.settings
+                .hosting()
+                .map(settings -> context.spawn(
+                        Behaviors.supervise(hosting(context.getSystem(), state, settings))
+                                .onFailure(RESTART),
+                        "hosting"));
+        this.ports = state.settings
+                .ports()
+                .map(settings -> context.spawn(
+                        Behaviors.supervise(ServicePorts.create(settings, state.dials, state.ports))
+                                .onFailure(RESTART),
+                        "ports"));
         context.getSelf().tell(Signal.COMPARE);
     }
 
     static Behavior<Command> create(EngineState state) {
-        Behavior<Command> engine = Behaviors.setup(context -> Behaviors.withTimers(timers -> new EngineActor(context, timers, state)));
+        Behavior<Command> engine =
+                Behaviors.setup(context -> Behaviors.withTimers(timers -> new EngineActor(context, timers, state)));
         return Behaviors.supervise(engine).onFailure(RESTART);
     }
 
-    private static Behavior<TunnelHosting.Command> hosting(ActorSystem<?> system, EngineState state, HostSettings settings) {
-        ServerProbes probes = new ServerProbes(system, system.dispatchers().lookup(DispatcherSelector.blocking()), SystemRoots::trust);
+    private static Behavior<TunnelHosting.Command> hosting(
+            ActorSystem<?> system, EngineState state, HostSettings settings) {
+        ServerProbes probes = new ServerProbes(
+                system, system.dispatchers().lookup(DispatcherSelector.blocking()), SystemRoots::trust);
         return TunnelHosting.create(new TunnelHosting.Parts(
                 state::identities,
                 settings,
@@ -104,7 +115,11 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         state.entries.forEach((key, entry) -> {
             ServedIdentity before = known.get(entry);
             boolean changed = entry.changed.getAndSet(false);
-            now.put(entry, before == null || changed ? new ServedIdentity(key, entry.overlay, entry.overlay.catalog()) : before);
+            now.put(
+                    entry,
+                    before == null || changed
+                            ? new ServedIdentity(key, entry.overlay, entry.overlay.catalog())
+                            : before);
         });
         known = now;
         List<ServedIdentity> identities = List.copyOf(now.values());
@@ -118,7 +133,8 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         now.keySet().forEach(entry -> entry.served.complete(Done.done()));
         // An engine with very many services must not compare all the time. But a lost right must count soon.
         long took = System.nanoTime() - start;
-        settling = Duration.ofNanos(Math.max(SETTLING.toNanos(), Math.min(LONGEST_SETTLING.toNanos(), SHARE_OF_PAUSES * took)));
+        settling = Duration.ofNanos(
+                Math.max(SETTLING.toNanos(), Math.min(LONGEST_SETTLING.toNanos(), SHARE_OF_PAUSES * took)));
         return this;
     }
 }

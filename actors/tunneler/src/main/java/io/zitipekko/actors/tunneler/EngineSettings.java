@@ -24,7 +24,8 @@ public record EngineSettings(
             new EngineSettings(Optional.empty(), Optional.empty(), false, Limits.ofHeap(), Clock.systemUTC());
 
     /** The config types that an engine reads. */
-    public static final List<String> CONFIG_TYPES = Stream.of(HostConfigs.TYPES, Intercept.TYPES, List.of(PortSettings.CONFIG))
+    public static final List<String> CONFIG_TYPES = Stream.of(
+                    HostConfigs.TYPES, Intercept.TYPES, List.of(PortSettings.CONFIG))
             .flatMap(List::stream)
             .toList();
 

@@ -9,25 +9,34 @@ import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Common part of {@code proxy} and {@code host}: a logged-in identity with its own actor system. */
+/** Common part of {@code proxy}, {@code host} and {@code tunnel}: a logged-in identity with its actor system. */
 public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
+    /** A controller that is down must not delay the exit. */
+    private static final Duration LONGEST_LOGOUT = Duration.ofSeconds(3);
+
     static Applications connect(Path identity) {
         return connect(identity, new CredentialOptions());
     }
 
-    /** @param proof log-in options, in addition to the identity's certificate or in place of it */
+    /** @param proof login options, in addition to the identity's certificate or in place of it */
     static Applications connect(Path identity, CredentialOptions proof) {
         return connect(identity, proof, true);
     }
@@ -44,6 +53,49 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
     }
 
     private static Applications connect(Path identity, CredentialOptions proof, boolean lasting) {
+        Function<ActorSystem<?>, CompletionStage<ZitiContext>> login =
+                login(identity, proof, UnaryOperator.identity(), lasting);
+        ActorSystem<Void> system = newSystem();
+        try {
+            return new Applications(system, Foreground.await(login.apply(system)));
+        } catch (CommandFailure e) {
+            system.terminate();
+            throw e;
+        }
+    }
+
+    public static ActorSystem<Void> newSystem() {
+        return TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));
+    }
+
+    /** Ends the hosting, and logs out if that is quick. */
+    public static CompletableFuture<Done> logOut(ZitiContext ziti) {
+        return ziti.close()
+                .thenApply(done -> done)
+                .toCompletableFuture()
+                .completeOnTimeout(Done.done(), LONGEST_LOGOUT.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    CompletionStage<Done> stop() {
+        return logOut(ziti).thenCompose(done -> {
+            system.terminate();
+            return system.getWhenTerminated();
+        });
+    }
+
+    /**
+     * Reads an identity file, and asks for a password if one is needed.
+     *
+     * @return logs in, and waits for a controller without a time limit
+     * @throws CommandFailure when the file is unusable
+     */
+    public static Function<ActorSystem<?>, CompletionStage<ZitiContext>> login(
+            Path identity, CredentialOptions proof, UnaryOperator<LoginOptions> adjust) {
+        return login(identity, proof, adjust, true);
+    }
+
+    private static Function<ActorSystem<?>, CompletionStage<ZitiContext>> login(
+            Path identity, CredentialOptions proof, UnaryOperator<LoginOptions> adjust, boolean lasting) {
         ZitiIdentityFile file;
         try {
             file = ZitiIdentityFile.read(identity);
@@ -61,26 +113,15 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
             throw new CommandFailure(
                     "-i " + identity + " has no certificate: log in with -u USER, -e TOKEN.jwt, --browser or --device");
         }
-        ZitiOptions options = ZitiOptions.DEFAULTS.withLogin(proof.login(url, tls));
-        ActorSystem<Void> system = TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));
-        try {
-            if (!lasting) {
-                return new Applications(
-                        system,
-                        Foreground.await(CompletableFuture.completedStage(credentials)
-                                .thenCompose(given -> given.isPresent()
-                                        ? ZitiContext.connect(system, file, given.get(), options)
-                                        : ZitiContext.connect(system, file, options))));
-            }
-            return new Applications(
-                    system,
-                    Foreground.await(
-                            credentials.isPresent()
-                                    ? ZitiContext.connectWhenReachable(system, file, credentials.get(), options)
-                                    : ZitiContext.connectWhenReachable(system, identity, options)));
-        } catch (CommandFailure e) {
-            system.terminate();
-            throw e;
+        ZitiOptions options = ZitiOptions.DEFAULTS.withLogin(adjust.apply(proof.login(url, tls)));
+        if (!lasting) {
+            return system -> CompletableFuture.completedStage(credentials)
+                    .thenCompose(given -> given.isPresent()
+                            ? ZitiContext.connect(system, file, given.get(), options)
+                            : ZitiContext.connect(system, file, options));
         }
+        return system -> credentials.isPresent()
+                ? ZitiContext.connectWhenReachable(system, file, credentials.get(), options)
+                : ZitiContext.connectWhenReachable(system, identity, options);
     }
 }

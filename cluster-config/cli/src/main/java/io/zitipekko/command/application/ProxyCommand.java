@@ -1,29 +1,34 @@
 package io.zitipekko.command.application;
 
+import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.actors.tunneler.port.OpenPort;
+import io.zitipekko.actors.tunneler.port.PortOpener;
+import io.zitipekko.actors.tunneler.port.PortSettings;
+import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.Foreground;
-import io.zitipekko.transport.eventloop.KeepAlive;
-import java.util.ArrayList;
+import io.zitipekko.node.tunnel.SdkOverlay;
+import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.text.Explanation;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Tcp;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code proxy SERVICE:PORT}: connects each client of a local port to a service. */
-@Command(name = "proxy", description = "Proxy local TCP ports to services.")
+@Command(name = "proxy", description = "Proxy local TCP and UDP ports to services.")
 public final class ProxyCommand implements Callable<Integer> {
-    /** The system lowers it to its own limit. Clients beyond it wait a second or longer. */
-    private static final int BACKLOG = 4_096;
-
     @Parameters(
             arity = "1..*",
-            paramLabel = "SERVICE:PORT",
+            paramLabel = "SERVICE:PORT[:udp]",
             description = "Service to dial, and the local port to listen on.")
     List<String> services = List.of();
 
@@ -39,40 +44,46 @@ public final class ProxyCommand implements Callable<Integer> {
             description = "Local address to listen on (default: ${DEFAULT-VALUE}).")
     String bind = "127.0.0.1";
 
-    private record Offered(String service, int port) {}
-
     @Override
     public Integer call() {
-        List<Offered> offers = new ArrayList<>();
-        services.forEach(s -> offers.add(parse(s)));
+        List<ServicePort> ports =
+                services.stream().map(text -> port(text, "localhost")).toList();
+        InetAddress local = local();
         Applications app = identity.connect();
-        for (Offered o : offers) {
-            ProxiedService service = new ProxiedService(app, o.service());
-            Tcp.ServerBinding bound = Foreground.await(Tcp.get(app.system())
-                    .bind(bind, o.port(), BACKLOG, List.of(KeepAlive.OPTION), true, Optional.empty())
-                    .to(Sink.foreach(connection ->
-                            connection.handleWith(service.connection(connection.localAddress()), app.system())))
-                    .run(app.system()));
-            service.announce(bound.localAddress());
+        Engine engine = Engine.start(app.system(), EngineSettings.BARE);
+        Foreground.await(engine.add(
+                identity.file.toString(),
+                SdkOverlay.named(
+                        app.system(),
+                        app.ziti(),
+                        ports.stream().map(ServicePort::service).toList())));
+        for (ServicePort port : ports) {
+            Protocol protocol = Protocol.of(port.bind().type());
+            OpenPort open = Foreground.await(PortOpener.open(
+                    app.system(),
+                    port.service(),
+                    protocol,
+                    new InetSocketAddress(local, port.bind().port()),
+                    engine.dials(),
+                    PortSettings.UDP_IDLE));
+            new ProxiedService(app, port.service())
+                    .announce((protocol == Protocol.UDP ? "udp:" : "") + AddressText.of(open.address()));
         }
-        return Foreground.untilStopped(() -> {
-            app.system().terminate();
-            return app.system().getWhenTerminated();
-        });
+        return Foreground.untilStopped(app::stop);
     }
 
-    private static Offered parse(String text) {
-        int colon = text.lastIndexOf(':');
+    private InetAddress local() {
         try {
-            if (colon > 0) {
-                int port = Integer.parseInt(text.substring(colon + 1));
-                if (port >= 0 && port <= 65535) {
-                    return new Offered(text.substring(0, colon), port);
-                }
-            }
-        } catch (NumberFormatException e) {
-            throw new CommandFailure("'" + text + "' (expected: SERVICE:PORT, e.g. echo:9090)", e);
+            return InetAddress.getByName(bind);
+        } catch (UnknownHostException e) {
+            throw new CommandFailure("--bind " + bind + ": " + Explanation.of(e), e);
         }
-        throw new CommandFailure("'" + text + "' (expected: SERVICE:PORT, e.g. echo:9090)");
+    }
+
+    /** Reads an argument {@code SERVICE:PORT[:udp]}. */
+    public static ServicePort port(String text, String binding) {
+        return ServicePort.parse(text, binding)
+                .orElseThrow(() ->
+                        new CommandFailure("'" + text + "' (expected: SERVICE:PORT, e.g. echo:9090 or dns:5353:udp)"));
     }
 }

@@ -1,9 +1,8 @@
 package io.zitipekko.config.section;
 
-import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.actors.router.RouterSettings.Tunnel;
+import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.config.ConfigException;
-import io.zitipekko.transport.address.TransportAddress;
 import java.util.List;
 
 /** Reads a router's listener {@code tunnel} (protocol/07 section 13). */

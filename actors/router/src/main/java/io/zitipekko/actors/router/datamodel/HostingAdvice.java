@@ -1,10 +1,7 @@
 package io.zitipekko.actors.router.datamodel;
 
 import io.zitipekko.actors.model.entity.Precedence;
-import io.zitipekko.actors.model.id.ServiceId;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * The costs and precedences that an identity has for the services that it hosts (protocol/06 section 5).

@@ -1,8 +1,8 @@
 package io.zitipekko.actors.router.dial;
 
-import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.dial.DialException;
 import java.net.ConnectException;
 import java.net.SocketException;

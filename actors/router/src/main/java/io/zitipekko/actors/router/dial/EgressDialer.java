@@ -1,7 +1,7 @@
 package io.zitipekko.actors.router.dial;
 
-import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.control.RouteException;
 import java.util.concurrent.CompletionStage;
 
 /** Dials the terminators of one binding. */

@@ -1,11 +1,11 @@
 package io.zitipekko.actors.router.dial;
 
 import io.zitipekko.actors.router.circuit.TcpEnd;
-import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.dial.TcpConnection;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionException;

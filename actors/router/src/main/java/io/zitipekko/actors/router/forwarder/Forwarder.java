@@ -1,10 +1,10 @@
 package io.zitipekko.actors.router.forwarder;
 
-import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.xgress.CircuitControl;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.PayloadFlags;

@@ -198,7 +198,10 @@ public final class RouterInspections {
         ObjectNode out = JSON.objectNode();
         ArrayNode entries = out.putArray("entries");
         tunneler.ifPresent(tunnel -> tunnel.terminators().forEach(terminator -> entries.addObject()
-                .put("key", terminator.binding().service().id() + "." + terminator.binding().index())
+                .put(
+                        "key",
+                        terminator.binding().service().id() + "."
+                                + terminator.binding().index())
                 .put("id", terminator.id())
                 .put("state", terminator.established() ? "established" : "establishing")
                 .put("instance", terminator.binding().instance())

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.router.tunnel;
 
+import io.zitipekko.actors.router.datamodel.HostingAdvice;
+import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.tunneler.overlay.Binding;
 import io.zitipekko.actors.tunneler.overlay.Catalog;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
@@ -11,6 +13,10 @@ import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.actors.tunneler.overlay.Terminator;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.edge.proto.PolicyDef;
+import io.zitipekko.transport.edge.proto.ServiceChangeSet;
+import io.zitipekko.transport.edge.proto.ServiceDef;
+import io.zitipekko.transport.edge.proto.ServicePolicyKind;
 import io.zitipekko.transport.retry.LogOnce;
 import java.util.Map;
 import java.util.Optional;
@@ -23,19 +29,13 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.router.datamodel.HostingAdvice;
-import io.zitipekko.actors.router.datamodel.RouterDataModel;
-import io.zitipekko.transport.edge.proto.PolicyDef;
-import io.zitipekko.transport.edge.proto.ServiceChangeSet;
-import io.zitipekko.transport.edge.proto.ServiceDef;
-import io.zitipekko.transport.edge.proto.ServicePolicyKind;
 
 /** The network as the router's own identity sees it. Its services come from the data model, so it needs no controller for them. */
 final class RouterOverlay implements Overlay {
     private static final Logger LOG = LoggerFactory.getLogger(RouterOverlay.class);
-    private static final String DISABLED = "its tunneler is not enabled (edge update edge-router NAME --tunneler-enabled),"
-            + " or the router or its identity is disabled";
+    private static final String DISABLED =
+            "its tunneler is not enabled (edge update edge-router NAME --tunneler-enabled),"
+                    + " or the router or its identity is disabled";
     private static final HostingAdvice NO_ADVICE =
             new HostingAdvice(0, io.zitipekko.actors.model.entity.Precedence.DEFAULT, Map.of(), Map.of(), "");
 
@@ -69,10 +69,15 @@ final class RouterOverlay implements Overlay {
         Set<String> dial = policies(all, ServicePolicyKind.DIAL);
         Set<String> bind = policies(all, ServicePolicyKind.BIND);
         return new Catalog(
-                parts.model().identity(parts.identity()).map(RouterDataModel.IdentityEntry::name).orElse(""),
+                parts.model()
+                        .identity(parts.identity())
+                        .map(RouterDataModel.IdentityEntry::name)
+                        .orElse(""),
                 advice.appData(),
                 new Rank(advice.defaultCost(), precedence(advice.defaultPrecedence())),
-                all.getServicesList().stream().map(service -> service(service, dial, bind, advice)).toList(),
+                all.getServicesList().stream()
+                        .map(service -> service(service, dial, bind, advice))
+                        .toList(),
                 Optional.empty());
     }
 
@@ -93,7 +98,9 @@ final class RouterOverlay implements Overlay {
                 service.getPolicyIdsList().stream().anyMatch(bind::contains),
                 service.getConfigDataList().stream()
                         .collect(Collectors.toMap(
-                                ServiceDef.ConfigData::getTypeName, ServiceDef.ConfigData::getDataJson, (one, other) -> other)),
+                                ServiceDef.ConfigData::getTypeName,
+                                ServiceDef.ConfigData::getDataJson,
+                                (one, other) -> other)),
                 cost == null ? OptionalInt.empty() : OptionalInt.of(cost),
                 Optional.ofNullable(advice.precedences().get(service.getId())).map(RouterOverlay::precedence));
     }

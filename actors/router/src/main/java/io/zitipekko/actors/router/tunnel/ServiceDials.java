@@ -1,21 +1,16 @@
 package io.zitipekko.actors.router.tunnel;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.router.ControllerPreference;
+import io.zitipekko.actors.router.circuit.TcpEnd;
+import io.zitipekko.actors.router.datamodel.RouterDataModel;
+import io.zitipekko.actors.router.datamodel.RouterDataModel.ServiceEntry;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Dial;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
-import java.time.Duration;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.model.entity.PolicyType;
-import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.router.ControllerPreference;
-import io.zitipekko.actors.router.circuit.TcpEnd;
-import io.zitipekko.actors.router.datamodel.HostingAdvice;
-import io.zitipekko.actors.router.datamodel.RouterDataModel;
-import io.zitipekko.actors.router.datamodel.RouterDataModel.ServiceEntry;
-import io.zitipekko.actors.router.tunnel.TunnelParts;
-import io.zitipekko.actors.tunneler.config.AppData;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -31,7 +26,7 @@ import io.zitipekko.transport.secret.SessionKeys;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.XgressAddress;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
-import java.util.Map;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,7 +39,8 @@ final class ServiceDials {
     private static final String TRACE_TYPE = "xgress/tunnel";
 
     /** @param end close it if nobody starts the flow */
-    private record Opened(Flow<org.apache.pekko.util.ByteString, org.apache.pekko.util.ByteString, NotUsed> flow, TcpEnd end) {}
+    private record Opened(
+            Flow<org.apache.pekko.util.ByteString, org.apache.pekko.util.ByteString, NotUsed> flow, TcpEnd end) {}
 
     private final TunnelParts parts;
 
@@ -58,8 +54,12 @@ final class ServiceDials {
         CompletionStage<Opened> dialed = open(dial, new TcpEnd(ended::complete));
         return Flow.completionStageFlow(dialed.thenApply(Opened::flow)).watchTermination((started, stream) -> {
             // The client may have gone before the circuit was open.
-            stream.whenComplete((done, failure) -> dialed.thenAccept(opened -> opened.end().abandonUnused("the client disconnected")));
-            return new Circuit(dialed, ended, reason -> dialed.thenAccept(opened -> opened.end().abandon(reason)));
+            stream.whenComplete((done, failure) ->
+                    dialed.thenAccept(opened -> opened.end().abandonUnused("the client disconnected")));
+            return new Circuit(
+                    dialed,
+                    ended,
+                    reason -> dialed.thenAccept(opened -> opened.end().abandon(reason)));
         });
     }
 
@@ -89,7 +89,9 @@ final class ServiceDials {
                         ControllerPreference.MOST_RESPONSIVE,
                         Lane.HIGH,
                         request(service, dial, keys),
-                        dial.timeout().filter(wanted -> wanted.compareTo(longest) < 0).orElse(longest),
+                        dial.timeout()
+                                .filter(wanted -> wanted.compareTo(longest) < 0)
+                                .orElse(longest),
                         this::endUnused)
                 .thenApply(answer -> start(service, dial.client(), local, keys, response(answer)))
                 .whenComplete((opened, failure) -> {
@@ -105,10 +107,10 @@ final class ServiceDials {
                 .setServiceName(service.name())
                 .setTerminatorInstanceId(dial.instance())
                 .putPeerData(
-                        EdgeHeader.APP_DATA,
-                        ByteString.copyFrom(dial.appData().asByteBuffer()))
+                        EdgeHeader.APP_DATA, ByteString.copyFrom(dial.appData().asByteBuffer()))
                 .putPeerData(
-                        ControlHeader.INITIATOR_LOCAL_ADDRESS, ByteString.copyFromUtf8(AddressText.of(client.destination())))
+                        ControlHeader.INITIATOR_LOCAL_ADDRESS,
+                        ByteString.copyFromUtf8(AddressText.of(client.destination())))
                 .putPeerData(
                         ControlHeader.INITIATOR_REMOTE_ADDRESS,
                         ByteString.copyFromUtf8(AddressText.of(client.source())));
@@ -136,7 +138,11 @@ final class ServiceDials {
     }
 
     private Opened start(
-            ServiceEntry service, Client client, TcpEnd local, @Nullable KeyExchange keys, CreateTunnelCircuitV2Response response) {
+            ServiceEntry service,
+            Client client,
+            TcpEnd local,
+            @Nullable KeyExchange keys,
+            CreateTunnelCircuitV2Response response) {
         CircuitEnd end = attach(response, local).orElse(null);
         if (end == null) {
             throw new IllegalStateException("the circuit was removed before it was used");

@@ -1,29 +1,23 @@
 package io.zitipekko.actors.router.tunnel;
 
-import io.zitipekko.actors.tunneler.overlay.Circuit;
-import io.zitipekko.actors.tunneler.overlay.IncomingDial;
-import io.zitipekko.actors.tunneler.overlay.Service;
-import io.zitipekko.transport.text.Cause;
 import io.zitipekko.actors.router.circuit.TcpEnd;
 import io.zitipekko.actors.router.dial.EgressDial;
 import io.zitipekko.actors.router.dial.EgressDialer;
 import io.zitipekko.actors.router.dial.ServerConnection;
 import io.zitipekko.actors.router.dial.TerminatorState;
-import io.zitipekko.transport.control.RouteException;
-import io.zitipekko.actors.router.tunnel.TunnelParts;
-import io.zitipekko.actors.tunneler.config.AppData;
+import io.zitipekko.actors.tunneler.overlay.Circuit;
+import io.zitipekko.actors.tunneler.overlay.IncomingDial;
+import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.dial.TcpConnection;
-import io.zitipekko.transport.dial.TcpDialer;
-import io.zitipekko.transport.dial.UdpSocket;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.secret.KeyExchange;
 import io.zitipekko.transport.secret.SecretStreamException;
 import io.zitipekko.transport.secret.SessionKeys;
-import io.zitipekko.transport.xgress.end.CircuitEnd;
-import java.net.InetSocketAddress;
+import io.zitipekko.transport.text.Cause;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -82,7 +76,10 @@ final class TunnelDialer implements EgressDialer {
 
         @Override
         public ByteString appData() {
-            return dial.peerData().bytes(EdgeHeader.APP_DATA).map(ByteString::fromArray).orElse(ByteString.emptyByteString());
+            return dial.peerData()
+                    .bytes(EdgeHeader.APP_DATA)
+                    .map(ByteString::fromArray)
+                    .orElse(ByteString.emptyByteString());
         }
 
         @Override
@@ -96,7 +93,8 @@ final class TunnelDialer implements EgressDialer {
         }
 
         @Override
-        public Circuit connect(TransportAddress address, Flow<ByteString, ByteString, CompletionStage<TcpConnection>> server) {
+        public Circuit connect(
+                TransportAddress address, Flow<ByteString, ByteString, CompletionStage<TcpConnection>> server) {
             CompletableFuture<TcpEnd> ended = new CompletableFuture<>();
             TcpEnd local = new TcpEnd(ended::complete);
             try {
@@ -121,7 +119,8 @@ final class TunnelDialer implements EgressDialer {
             TcpEnd local,
             TransportAddress address,
             Flow<ByteString, ByteString, CompletionStage<TcpConnection>> server) {
-        Secrets secrets = secrets(terminator.binding().service(), dial.peerData().bytes(EdgeHeader.PUBLIC_KEY));
+        Secrets secrets =
+                secrets(terminator.binding().service(), dial.peerData().bytes(EdgeHeader.PUBLIC_KEY));
         try {
             parts.ends()
                     .egress(dial.circuit(), dial.address(), parts.settings().xgress(), TRACE_TYPE, local)
@@ -136,8 +135,14 @@ final class TunnelDialer implements EgressDialer {
             }
             throw e;
         }
-        return ServerConnection.join(system, address, server, local, circuit(local, secrets.keys(), address.type().equals("udp")))
-                .thenApply(peerData -> secrets.own() == null ? peerData : peerData.with(EdgeHeader.PUBLIC_KEY, secrets.own()));
+        return ServerConnection.join(
+                        system,
+                        address,
+                        server,
+                        local,
+                        circuit(local, secrets.keys(), address.type().equals("udp")))
+                .thenApply(peerData ->
+                        secrets.own() == null ? peerData : peerData.with(EdgeHeader.PUBLIC_KEY, secrets.own()));
     }
 
     private static Flow<ByteString, ByteString, NotUsed> circuit(

@@ -1,16 +1,16 @@
 package io.zitipekko.actors.router.tunnel;
 
-import io.zitipekko.transport.address.TransportAddress;
-import java.util.Set;
-import java.util.function.Supplier;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
+import io.zitipekko.transport.address.TransportAddress;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The parts that the tunneler shares with the rest of the router.

@@ -18,7 +18,10 @@ public final class TunnelTerminator implements Terminator {
     private volatile Optional<String> problem = Optional.of("no controller has its terminator yet");
 
     TunnelTerminator(
-            Binding binding, Consumer<IncomingDial> clients, TunnelTerminators table, ActorRef<TerminatorAnnouncer.Command> announcer) {
+            Binding binding,
+            Consumer<IncomingDial> clients,
+            TunnelTerminators table,
+            ActorRef<TerminatorAnnouncer.Command> announcer) {
         this.binding = binding;
         this.clients = clients;
         this.table = table;

@@ -1,5 +1,8 @@
 package io.zitipekko.actors.router.tunnel;
 
+import io.zitipekko.actors.router.Registration;
+import io.zitipekko.actors.router.RouterSettings;
+import io.zitipekko.actors.router.dial.EgressDialer;
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.host.HostSettings;
@@ -10,9 +13,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import io.zitipekko.actors.router.Registration;
-import io.zitipekko.actors.router.RouterSettings;
-import io.zitipekko.actors.router.dial.EgressDialer;
 
 /** The running tunneler of a router. Its actors are children of the router's guardian. */
 public final class Tunneler implements AutoCloseable {
@@ -26,10 +26,12 @@ public final class Tunneler implements AutoCloseable {
 
     private Tunneler(ActorContext<?> parent, TunnelParts parts) {
         ActorRef<TerminatorAnnouncer.Command> announcer = parent.spawn(
-                Behaviors.supervise(TerminatorAnnouncer.create(parts, terminators)).onFailure(RESTART), "tunnel-terminators");
+                Behaviors.supervise(TerminatorAnnouncer.create(parts, terminators))
+                        .onFailure(RESTART),
+                "tunnel-terminators");
         this.dialer = new TunnelDialer(parent.getSystem(), parts, terminators);
-        this.controllers =
-                parts.controllers().onChange(controller -> announcer.tell(TerminatorAnnouncer.ControllerConnected.INSTANCE));
+        this.controllers = parts.controllers()
+                .onChange(controller -> announcer.tell(TerminatorAnnouncer.ControllerConnected.INSTANCE));
         this.engine = Engine.start(parent, settings(parts));
         engine.add(parts.router().value(), new RouterOverlay(parts, terminators, announcer));
     }

@@ -2,9 +2,9 @@ package io.zitipekko.actors.router.dial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.control.RouteException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;

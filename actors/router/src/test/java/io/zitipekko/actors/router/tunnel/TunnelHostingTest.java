@@ -1,14 +1,5 @@
 package io.zitipekko.actors.router.tunnel;
 
-import io.zitipekko.actors.tunneler.Engine;
-import io.zitipekko.actors.tunneler.EngineSettings;
-import io.zitipekko.actors.tunneler.host.HostSettings;
-import io.zitipekko.actors.tunneler.host.TunnelHosting;
-import io.zitipekko.transport.address.FreePorts;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,14 +11,21 @@ import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.edge.MovableClock;
 import io.zitipekko.actors.router.forwarder.Faults;
 import io.zitipekko.actors.router.forwarder.Forwarder;
+import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.actors.tunneler.host.HostSettings;
+import io.zitipekko.actors.tunneler.host.TunnelHosting;
+import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelTerminatorRequestV2;
 import io.zitipekko.transport.control.proto.edge.TerminatorPrecedence;
 import io.zitipekko.transport.control.proto.edge.UpdateTunnelTerminatorRequest;
 import io.zitipekko.transport.xgress.end.CircuitMemory;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -89,7 +87,12 @@ final class TunnelHostingTest {
         assertThat(web.getCost()).isEqualTo(7);
         assertThat(web.getPrecedence()).isEqualTo(TerminatorPrecedence.TERMINATOR_PRECEDENCE_REQUIRED);
         assertThat(web.getInstanceId()).isEqualTo("router one!");
-        assertThat(table.find(web.getAddress()).orElseThrow().binding().service().encrypted()).isTrue();
+        assertThat(table.find(web.getAddress())
+                        .orElseThrow()
+                        .binding()
+                        .service()
+                        .encrypted())
+                .isTrue();
     }
 
     @Test
@@ -219,16 +222,18 @@ final class TunnelHostingTest {
         services.service(
                 "web",
                 false,
-                WEB.formatted(
-                        ",\"portChecks\":[{\"address\":\"127.0.0.1:" + port + "\",\"interval\":\"100ms\",\"timeout\":\"1s\",\"actions\":["
-                                + "{\"trigger\":\"fail\",\"action\":\"mark unhealthy\"},"
-                                + "{\"trigger\":\"pass\",\"action\":\"mark healthy\"}]}]"));
+                WEB.formatted(",\"portChecks\":[{\"address\":\"127.0.0.1:" + port
+                        + "\",\"interval\":\"100ms\",\"timeout\":\"1s\",\"actions\":["
+                        + "{\"trigger\":\"fail\",\"action\":\"mark unhealthy\"},"
+                        + "{\"trigger\":\"pass\",\"action\":\"mark healthy\"}]}]"));
 
         await().until(() -> TerminatorPrecedence.TERMINATOR_PRECEDENCE_FAILED == known("web"));
-        assertThat(engine.status().identities().get(0).hosted().get(0).failedCheck()).contains("127.0.0.1:" + port);
+        assertThat(engine.status().identities().get(0).hosted().get(0).failedCheck())
+                .contains("127.0.0.1:" + port);
         try (ServerSocket server = new ServerSocket(port, 1_000, InetAddress.getLoopbackAddress())) {
             await().until(() -> TerminatorPrecedence.TERMINATOR_PRECEDENCE_DEFAULT == known("web"));
-            assertThat(engine.status().identities().get(0).hosted().get(0).failedCheck()).isEmpty();
+            assertThat(engine.status().identities().get(0).hosted().get(0).failedCheck())
+                    .isEmpty();
         }
     }
 

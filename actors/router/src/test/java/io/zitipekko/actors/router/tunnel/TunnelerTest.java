@@ -1,7 +1,5 @@
 package io.zitipekko.actors.router.tunnel;
 
-import io.zitipekko.actors.tunneler.port.ServicePort;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +11,7 @@ import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.dial.RouteHandler;
 import io.zitipekko.actors.router.forwarder.Faults;
 import io.zitipekko.actors.router.forwarder.Forwarder;
+import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.Message;
@@ -51,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -48,7 +48,8 @@ public final class OpenCircuits {
             counts.overLimit();
             throw new RouteException(
                     RouteErrorCode.RESOURCES_NOT_AVAILABLE,
-                    "the tunneler has reached its limit of " + limit + " connections and UDP flows (a larger heap raises it)");
+                    "the tunneler has reached its limit of " + limit
+                            + " connections and UDP flows (a larger heap raises it)");
         }
     }
 

@@ -1,22 +1,22 @@
 package io.zitipekko.actors.tunneler.config;
 
-import io.zitipekko.actors.tunneler.overlay.Catalog;
-import io.zitipekko.actors.tunneler.overlay.Client;
-import io.zitipekko.transport.address.AddressText;
-import java.util.HashMap;
-import java.util.List;
-import org.apache.pekko.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.zitipekko.transport.control.RouteException;
+import io.zitipekko.actors.tunneler.overlay.Catalog;
+import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.control.RouteException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.pekko.util.ByteString;
 
 /** The address that a client has dialed, which it sends with its dial (protocol/04 section 6.1). */
 public record AppData(Map<String, String> values) {

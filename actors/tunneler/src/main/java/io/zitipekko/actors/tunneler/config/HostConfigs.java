@@ -1,12 +1,10 @@
 package io.zitipekko.actors.tunneler.config;
 
-import io.zitipekko.actors.tunneler.overlay.Rank;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.overlay.Precedence;
+import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.HttpProxy;
@@ -19,6 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Reads the configs of a hosted service. {@code host.v2} comes before {@code host.v1}, and this before

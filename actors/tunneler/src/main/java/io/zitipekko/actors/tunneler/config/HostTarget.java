@@ -1,9 +1,9 @@
 package io.zitipekko.actors.tunneler.config;
 
-import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.control.RouteException;
 import java.util.List;
 import java.util.Locale;
 

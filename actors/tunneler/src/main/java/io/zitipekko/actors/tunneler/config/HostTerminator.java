@@ -1,20 +1,20 @@
 package io.zitipekko.actors.tunneler.config;
 
-import io.zitipekko.actors.tunneler.overlay.Protocol;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
-import org.apache.pekko.util.ByteString;
 import io.zitipekko.actors.tunneler.overlay.Precedence;
-import io.zitipekko.transport.control.RouteException;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.dial.HttpProxy;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import org.apache.pekko.util.ByteString;
 
 /**
  * One terminator that a service's config wants.

@@ -112,7 +112,11 @@ public record Intercept(
     }
 
     private static Intercept of(
-            List<Protocol> protocols, List<String> addresses, List<PortRange> ports, List<Network> sources, String sourceIp) {
+            List<Protocol> protocols,
+            List<String> addresses,
+            List<PortRange> ports,
+            List<Network> sources,
+            String sourceIp) {
         List<String> names = new ArrayList<>();
         List<String> domains = new ArrayList<>();
         List<Network> networks = new ArrayList<>();
@@ -148,8 +152,8 @@ public record Intercept(
 
     private static PortRange range(JsonNode low, JsonNode high) {
         if (low.asLong(-1) < 0 || low.asLong() > high.asLong(-1) || high.asLong() > 65_535) {
-            throw new IllegalArgumentException(
-                    "ports '" + low.asText() + "' to '" + high.asText() + "' (expected: 0 to 65535, the lower one first)");
+            throw new IllegalArgumentException("ports '" + low.asText() + "' to '" + high.asText()
+                    + "' (expected: 0 to 65535, the lower one first)");
         }
         return new PortRange(low.asInt(), high.asInt());
     }

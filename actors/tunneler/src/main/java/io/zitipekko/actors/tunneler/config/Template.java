@@ -22,12 +22,13 @@ public final class Template {
      * @param client values by the name of their variable; the other variables of clients stay as they are
      */
     public static String fill(String template, Catalog identity, Map<String, String> client) {
-        return VARIABLE.matcher(template).replaceAll(found -> Matcher.quoteReplacement(
-                found.group(2) != null
-                        ? value(identity.appData(), found.group(2))
-                        : found.group(1).equals("tunneler_id.name")
-                                ? identity.name()
-                                : client.getOrDefault(found.group(1), found.group())));
+        return VARIABLE.matcher(template)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(2) != null
+                                ? value(identity.appData(), found.group(2))
+                                : found.group(1).equals("tunneler_id.name")
+                                        ? identity.name()
+                                        : client.getOrDefault(found.group(1), found.group())));
     }
 
     private static String value(String appData, String key) {

@@ -107,7 +107,8 @@ public final class DatagramFlows {
     }
 
     private boolean hasRoom(Client client) {
-        if (senders.size() < settings.maxFlows() || settings.kept().filter(this::evict).isPresent()) {
+        if (senders.size() < settings.maxFlows()
+                || settings.kept().filter(this::evict).isPresent()) {
             return true;
         }
         dials.counts().overLimit();
@@ -144,20 +145,21 @@ public final class DatagramFlows {
 
     private Sender connect(Client client) {
         Waiting waiting = new Waiting();
-        Pair<Pair<BoundedSourceQueue<ByteString>, UniqueKillSwitch>, CompletionStage<Done>> started = Source.<ByteString>queue(
-                        dials.limits().queuedPerFlow() / OVERHEAD + 1)
-                .map(waiting::taken)
-                .viaMat(
-                        BidiFlow.fromGraph(KillSwitches.<ByteString, ByteString>singleBidi())
-                                .atop(BidiFlow.<ByteString, ByteString>bidirectionalIdleTimeout(settings.idle()))
-                                .join(circuits.apply(client)),
-                        Keep.both())
-                .watchTermination(Keep.both())
-                // A failure must not reach the socket, which other flows use.
-                .recoverWith(Throwable.class, Source::empty)
-                .to(replies.apply(client))
-                .withAttributes(Circuit.EVENT_LOOP)
-                .run(streams);
+        Pair<Pair<BoundedSourceQueue<ByteString>, UniqueKillSwitch>, CompletionStage<Done>> started =
+                Source.<ByteString>queue(dials.limits().queuedPerFlow() / OVERHEAD + 1)
+                        .map(waiting::taken)
+                        .viaMat(
+                                BidiFlow.fromGraph(KillSwitches.<ByteString, ByteString>singleBidi())
+                                        .atop(BidiFlow.<ByteString, ByteString>bidirectionalIdleTimeout(
+                                                settings.idle()))
+                                        .join(circuits.apply(client)),
+                                Keep.both())
+                        .watchTermination(Keep.both())
+                        // A failure must not reach the socket, which other flows use.
+                        .recoverWith(Throwable.class, Source::empty)
+                        .to(replies.apply(client))
+                        .withAttributes(Circuit.EVENT_LOOP)
+                        .run(streams);
         Sender sender = new Sender(started.first().first(), started.first().second(), waiting);
         senders.put(client, sender);
         long since = System.nanoTime();
@@ -171,7 +173,10 @@ public final class DatagramFlows {
             } else {
                 system.classicSystem()
                         .scheduler()
-                        .scheduleOnce(left, () -> senders.remove(client, sender), system.classicSystem().dispatcher());
+                        .scheduleOnce(
+                                left,
+                                () -> senders.remove(client, sender),
+                                system.classicSystem().dispatcher());
             }
         });
         return sender;

@@ -63,7 +63,9 @@ public final class DialTable {
             DialedService service = services.get(i);
             int order = i;
             byName.putIfAbsent(service.name(), service);
-            service.intercept().ifPresent(intercept -> intercept.ports().forEach(ports -> add(new Rule(service, intercept, ports, order))));
+            service.intercept()
+                    .ifPresent(intercept ->
+                            intercept.ports().forEach(ports -> add(new Rule(service, intercept, ports, order))));
         }
     }
 
@@ -90,7 +92,8 @@ public final class DialTable {
     }
 
     private void add(Object address, Rule rule) {
-        int differing = Integer.SIZE - Integer.numberOfLeadingZeros(rule.ports().low() ^ rule.ports().high());
+        int differing = Integer.SIZE
+                - Integer.numberOfLeadingZeros(rule.ports().low() ^ rule.ports().high());
         rules.computeIfAbsent(address, key -> new HashMap<>(2))
                 .computeIfAbsent((LEAF | rule.ports().low()) >> differing, node -> new ArrayList<>(1))
                 .add(rule);
@@ -163,7 +166,8 @@ public final class DialTable {
                 .map(rules::get)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .flatMap(nodes -> nodes.values().stream().map(list -> list.get(0)).min(Comparator.comparingInt(Rule::order)))
+                .flatMap(nodes ->
+                        nodes.values().stream().map(list -> list.get(0)).min(Comparator.comparingInt(Rule::order)))
                 .map(Rule::service);
     }
 }

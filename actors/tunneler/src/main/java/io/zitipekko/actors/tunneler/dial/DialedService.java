@@ -13,7 +13,11 @@ import java.util.Optional;
  * @param problem why a config cannot be used
  */
 public record DialedService(
-        ServedIdentity identity, Service service, DialOptions options, Optional<Intercept> intercept, Optional<String> problem) {
+        ServedIdentity identity,
+        Service service,
+        DialOptions options,
+        Optional<Intercept> intercept,
+        Optional<String> problem) {
     static DialedService of(ServedIdentity identity, Service service, boolean intercepts) {
         DialOptions options = DialOptions.NONE;
         try {
@@ -21,7 +25,8 @@ public record DialedService(
             Optional<Intercept> intercept = intercepts ? Intercept.read(service.configs()) : Optional.empty();
             return new DialedService(identity, service, options, intercept, Optional.empty());
         } catch (IllegalArgumentException e) {
-            return new DialedService(identity, service, options, Optional.empty(), Optional.of(String.valueOf(e.getMessage())));
+            return new DialedService(
+                    identity, service, options, Optional.empty(), Optional.of(String.valueOf(e.getMessage())));
         }
     }
 

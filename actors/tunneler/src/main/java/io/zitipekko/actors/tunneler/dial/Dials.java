@@ -92,15 +92,24 @@ public final class Dials {
     /** A circuit to the service that {@linkplain DialTable#find intercepts} this client. */
     public Flow<ByteString, ByteString, Circuit> intercepted(Client client) {
         return table.find(client)
-                .map(service -> dial(service, client, service.intercept().map(Intercept::sourceIp).orElse("")))
-                .orElseGet(() -> refuse("", client, new RouteException(RouteErrorCode.GENERIC, "no service intercepts " + client.target())));
+                .map(service -> dial(
+                        service,
+                        client,
+                        service.intercept().map(Intercept::sourceIp).orElse("")))
+                .orElseGet(() -> refuse(
+                        "",
+                        client,
+                        new RouteException(RouteErrorCode.GENERIC, "no service intercepts " + client.target())));
     }
 
     /** A circuit to the service of this name, whatever address the client has dialed. Ignores {@code sourceIp}. */
     public Flow<ByteString, ByteString, Circuit> named(String service, Client client) {
         return table.named(service)
                 .map(known -> dial(known, client, ""))
-                .orElseGet(() -> refuse(service, client, new RouteException(RouteErrorCode.GENERIC, "no policy lets this identity dial it")));
+                .orElseGet(() -> refuse(
+                        service,
+                        client,
+                        new RouteException(RouteErrorCode.GENERIC, "no policy lets this identity dial it")));
     }
 
     /**
@@ -110,21 +119,36 @@ public final class Dials {
      */
     public Flow<ByteString, ByteString, Circuit> resolver(DialedService service, InetSocketAddress nameServer) {
         Client client = new Client(Protocol.UDP, nameServer, nameServer);
-        return open(service, new Dial(service.service(), client, RESOLVER, "", service.options().timeout()));
+        return open(
+                service,
+                new Dial(
+                        service.service(),
+                        client,
+                        RESOLVER,
+                        "",
+                        service.options().timeout()));
     }
 
     private Flow<ByteString, ByteString, Circuit> dial(DialedService service, Client client, String sourceIp) {
         Catalog identity = service.identity().catalog();
         AppData sent = AppData.of(client).withSource(sourceIp, identity);
         DialOptions options = service.options();
-        return open(service, new Dial(service.service(), client, sent.bytes(), sent.fill(options.instance(), identity), options.timeout()));
+        return open(
+                service,
+                new Dial(
+                        service.service(),
+                        client,
+                        sent.bytes(),
+                        sent.fill(options.instance(), identity),
+                        options.timeout()));
     }
 
     private Flow<ByteString, ByteString, Circuit> open(DialedService service, Dial dial) {
         // The circuit must not keep the whole catalog of this moment alive.
         String name = service.name();
         Client client = dial.client();
-        OpenCircuits.Right right = new OpenCircuits.Right(service.identity().overlay(), service.service().id(), false);
+        OpenCircuits.Right right = new OpenCircuits.Right(
+                service.identity().overlay(), service.service().id(), false);
         try {
             circuits.reserve();
         } catch (RouteException full) {
@@ -168,7 +192,12 @@ public final class Dials {
         // Each service counts on its own, because all local programs have the same address.
         told.tell(List.of(service, client.source().getAddress()), reason, more -> LogLine.warn(LOG)
                 .serviceName(service.isEmpty() ? null : service)
-                .log("{}a connection from {} failed: {}{}", service.isEmpty() ? "" : "service " + service + ": ", from, reason, more));
+                .log(
+                        "{}a connection from {} failed: {}{}",
+                        service.isEmpty() ? "" : "service " + service + ": ",
+                        from,
+                        reason,
+                        more));
     }
 
     Counts counts() {

@@ -1,14 +1,14 @@
 package io.zitipekko.actors.tunneler.health;
 
-import io.zitipekko.actors.tunneler.overlay.Rank;
-import java.util.TreeMap;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.actors.tunneler.health.Verdicts.Row;
+import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.transport.logging.LogLine;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;

@@ -1,8 +1,8 @@
 package io.zitipekko.actors.tunneler.health;
 
-import io.zitipekko.actors.tunneler.overlay.Rank;
-import io.zitipekko.actors.tunneler.overlay.Precedence;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
+import io.zitipekko.actors.tunneler.overlay.Precedence;
+import io.zitipekko.actors.tunneler.overlay.Rank;
 import java.time.Duration;
 import java.time.Instant;
 

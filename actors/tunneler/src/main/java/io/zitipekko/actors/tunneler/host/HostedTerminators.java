@@ -1,6 +1,9 @@
 package io.zitipekko.actors.tunneler.host;
 
 import io.zitipekko.actors.tunneler.config.HostTerminator;
+import io.zitipekko.actors.tunneler.host.WantedTerminators.Place;
+import io.zitipekko.actors.tunneler.host.WantedTerminators.Unhosted;
+import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
 import io.zitipekko.actors.tunneler.overlay.Binding;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.Rank;
@@ -14,9 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import io.zitipekko.actors.tunneler.host.WantedTerminators.Place;
-import io.zitipekko.actors.tunneler.host.WantedTerminators.Unhosted;
-import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
 
 /** An engine's terminators. Only {@link TunnelHosting} changes them, and they outlive its restarts. */
 public final class HostedTerminators {

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.host;
 import io.zitipekko.actors.tunneler.circuit.OpenCircuits;
 import io.zitipekko.actors.tunneler.config.AppData;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
+import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.IncomingDial;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
@@ -21,7 +22,6 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
-import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
 
 /** Connects the clients of hosted services to their servers, on the thread that brings the dial. Thread-safe. */
 public final class ServerDialer {
@@ -33,9 +33,11 @@ public final class ServerDialer {
     private final OpenCircuits circuits;
     private final Counts counts;
 
-    private record Server(TransportAddress address, Flow<ByteString, ByteString, CompletionStage<TcpConnection>> flow) {}
+    private record Server(
+            TransportAddress address, Flow<ByteString, ByteString, CompletionStage<TcpConnection>> flow) {}
 
-    public ServerDialer(ClassicActorSystemProvider system, HostSettings settings, OpenCircuits circuits, Counts counts) {
+    public ServerDialer(
+            ClassicActorSystemProvider system, HostSettings settings, OpenCircuits circuits, Counts counts) {
         this.system = system;
         this.settings = settings;
         this.circuits = circuits;
@@ -72,11 +74,13 @@ public final class ServerDialer {
                     settings.resolver()
                             .get()
                             .apply(config.target()::allows)
-                            .mapMaterializedValue(any -> CompletableFuture.completedFuture(new TcpConnection(NOWHERE, NOWHERE))));
+                            .mapMaterializedValue(
+                                    any -> CompletableFuture.completedFuture(new TcpConnection(NOWHERE, NOWHERE))));
         }
         TransportAddress server = config.target().server(client);
         if (config.proxy().isPresent() && !server.type().equals("tcp")) {
-            throw new RouteException(RouteErrorCode.GENERIC, server + " cannot be reached through a proxy (expected: tcp)");
+            throw new RouteException(
+                    RouteErrorCode.GENERIC, server + " cannot be reached through a proxy (expected: tcp)");
         }
         Duration left = dial.timeLeft();
         Duration limit = config.connectTimeout();

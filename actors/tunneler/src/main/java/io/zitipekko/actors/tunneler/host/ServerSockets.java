@@ -21,8 +21,10 @@ public interface ServerSockets {
         TcpDialer dialer = TcpDialer.get(system);
         if (server.type().equals("udp")) {
             return Flow.completionStageFlow(dialer.addresses(server.host())
-                            .thenApply(addresses -> UdpSocket.to(system.classicSystem(), addresses, server.port(), source)))
-                    .addAttributes(Attributes.none().and(Attributes.nestedMaterializationCancellationPolicyPropagateToNested()))
+                            .thenApply(addresses ->
+                                    UdpSocket.to(system.classicSystem(), addresses, server.port(), source)))
+                    .addAttributes(Attributes.none()
+                            .and(Attributes.nestedMaterializationCancellationPolicyPropagateToNested()))
                     .mapMaterializedValue(opened -> opened.thenCompose(connected -> connected));
         }
         return source.map(own -> dialer.dialFrom(own, server.host(), server.port(), timeout))
@@ -36,5 +38,8 @@ public interface ServerSockets {
      * @param source our own address; empty for any
      */
     Flow<ByteString, ByteString, CompletionStage<TcpConnection>> to(
-            ClassicActorSystemProvider system, TransportAddress server, Optional<InetSocketAddress> source, Duration timeout);
+            ClassicActorSystemProvider system,
+            TransportAddress server,
+            Optional<InetSocketAddress> source,
+            Duration timeout);
 }

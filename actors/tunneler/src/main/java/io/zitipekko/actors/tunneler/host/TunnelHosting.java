@@ -2,6 +2,9 @@ package io.zitipekko.actors.tunneler.host;
 
 import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.actors.tunneler.health.TerminatorHealth;
+import io.zitipekko.actors.tunneler.host.HostedTerminators.Hosted;
+import io.zitipekko.actors.tunneler.host.WantedTerminators.Place;
+import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
 import io.zitipekko.actors.tunneler.overlay.Binding;
 import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
@@ -28,9 +31,6 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.zitipekko.actors.tunneler.host.HostedTerminators.Hosted;
-import io.zitipekko.actors.tunneler.host.WantedTerminators.Place;
-import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
 
 /**
  * Keeps an engine's terminators as the identities' services want them, and ranks them by their health checks. The engine
@@ -117,7 +117,8 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
 
     private void host(Place place, Wanted wanted, ChangeLog log) {
         Hosted known = hosted.get(place);
-        if (known != null && known.now().binding().instance().equals(wanted.binding().instance())) {
+        if (known != null
+                && known.now().binding().instance().equals(wanted.binding().instance())) {
             change(place, known, wanted, log);
             return;
         }
@@ -127,7 +128,9 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
         ServerDialer servers = parts.servers();
         log.info().service(place.service()).log("hosting {}", wanted.binding());
         Terminator terminator = place.identity()
-                .host(wanted.binding(), dial -> servers.serve(place.identity(), Objects.requireNonNull(config.get()), dial));
+                .host(
+                        wanted.binding(),
+                        dial -> servers.serve(place.identity(), Objects.requireNonNull(config.get()), dial));
         hosted.put(place, new Hosted(terminator, config, wanted.binding().rank(), Optional.empty()));
         check(place, wanted);
     }
@@ -162,7 +165,10 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
         stopChecks(place);
         known.terminator().close();
         Binding binding = known.now().binding();
-        log.info().service(place.service()).serviceName(binding.service().name()).log("no longer hosting {}", binding);
+        log.info()
+                .service(place.service())
+                .serviceName(binding.service().name())
+                .log("no longer hosting {}", binding);
     }
 
     private void stopChecks(Place place) {
@@ -205,21 +211,27 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
                 listener);
         checks.put(
                 place,
-                new Checks(round, getContext().spawnAnonymous(Behaviors.supervise(health).onFailure(SupervisorStrategy.restart()))));
+                new Checks(
+                        round,
+                        getContext()
+                                .spawnAnonymous(Behaviors.supervise(health).onFailure(SupervisorStrategy.restart()))));
     }
 
     private Behavior<Command> onRanked(Ranked ranked) {
-        checked(ranked.place(), ranked.round()).ifPresent(known -> rank(ranked.place(), known, ranked.rank(), known.failedCheck()));
+        checked(ranked.place(), ranked.round())
+                .ifPresent(known -> rank(ranked.place(), known, ranked.rank(), known.failedCheck()));
         return this;
     }
 
     private Behavior<Command> onHealth(Health health) {
-        checked(health.place(), health.round()).ifPresent(known -> rank(health.place(), known, known.rank(), health.failure()));
+        checked(health.place(), health.round())
+                .ifPresent(known -> rank(health.place(), known, known.rank(), health.failure()));
         return this;
     }
 
     private Behavior<Command> onChecked(Checked checked) {
-        checked(checked.place(), checked.round()).ifPresent(known -> known.terminator().reportHealth(checked.passed()));
+        checked(checked.place(), checked.round())
+                .ifPresent(known -> known.terminator().reportHealth(checked.passed()));
         return this;
     }
 

@@ -43,23 +43,38 @@ record WantedTerminators(Map<Place, Wanted> terminators, List<Unhosted> unhosted
         try {
             configs = settings.terminators().apply(service);
         } catch (IllegalArgumentException e) {
-            unhosted.add(new Unhosted(identity.overlay(), service.name(), "cannot be hosted here", String.valueOf(e.getMessage())));
+            unhosted.add(new Unhosted(
+                    identity.overlay(), service.name(), "cannot be hosted here", String.valueOf(e.getMessage())));
             return;
         }
         if (configs.isEmpty()) {
             unhosted.add(new Unhosted(
-                    identity.overlay(), service.name(), "is not hosted here", "it has no host.v1 or host.v2 config to specify its server"));
+                    identity.overlay(),
+                    service.name(),
+                    "is not hosted here",
+                    "it has no host.v1 or host.v2 config to specify its server"));
         }
         Catalog catalog = identity.catalog();
         for (int i = 0; i < configs.size(); i++) {
             HostTerminator config = configs.get(i);
             Rank rank = new Rank(
-                    service.cost().orElse(config.cost().orElse(catalog.defaultRank().cost())),
-                    service.precedence().or(config::precedence).orElse(catalog.defaultRank().precedence()));
+                    service.cost()
+                            .orElse(config.cost().orElse(catalog.defaultRank().cost())),
+                    service.precedence()
+                            .or(config::precedence)
+                            .orElse(catalog.defaultRank().precedence()));
             String instance = config.named() ? catalog.name() : Template.fill(config.instance(), catalog, Map.of());
             terminators.put(
                     new Place(identity.overlay(), service.id(), i),
-                    new Wanted(new Binding(service, i, instance, rank, config.maxRouters(), config.target().toString()), config));
+                    new Wanted(
+                            new Binding(
+                                    service,
+                                    i,
+                                    instance,
+                                    rank,
+                                    config.maxRouters(),
+                                    config.target().toString()),
+                            config));
         }
     }
 

@@ -26,7 +26,8 @@ public record Circuit(CompletionStage<?> opened, CompletionStage<?> ended, Consu
 
     /** A circuit that was never opened. */
     public static Circuit failed(Throwable reason) {
-        return new Circuit(CompletableFuture.failedFuture(reason), CompletableFuture.completedFuture(Done.done()), why -> {});
+        return new Circuit(
+                CompletableFuture.failedFuture(reason), CompletableFuture.completedFuture(Done.done()), why -> {});
     }
 
     /** The circuit of a flow that lives as long as its stream, and whose materialized value tells when it is open. */
@@ -35,14 +36,16 @@ public record Circuit(CompletionStage<?> opened, CompletionStage<?> ended, Consu
         Flow<ByteString, ByteString, Pair<CompletionStage<?>, CompletionStage<?>>> watched = Flow.of(ByteString.class)
                 .watchTermination(Keep.right())
                 .viaMat(flow, Keep.both())
-                .watchTermination((before, received) ->
-                        Pair.create(before.second(), CompletableFuture.allOf(
-                                before.first().toCompletableFuture(), received.toCompletableFuture())));
+                .watchTermination((before, received) -> Pair.create(
+                        before.second(),
+                        CompletableFuture.allOf(before.first().toCompletableFuture(), received.toCompletableFuture())));
         return BidiFlow.fromGraph(KillSwitches.<ByteString, ByteString>singleBidi())
                 .join(
                         watched,
                         (kill, stages) -> new Circuit(
-                                stages.first(), stages.second(), reason -> kill.abort(new IllegalStateException(reason))));
+                                stages.first(),
+                                stages.second(),
+                                reason -> kill.abort(new IllegalStateException(reason))));
     }
 
     public void close(String reason) {

@@ -33,4 +33,34 @@ public interface Overlay {
      * @param clients gets each dial and answers it; must not block
      */
     Terminator host(Binding binding, Consumer<IncomingDial> clients);
+
+    /** Stands in for an identity that is not logged in, so that the status shows the reason. */
+    static Overlay unavailable(String reason) {
+        return new Overlay() {
+            @Override
+            public Catalog catalog() {
+                return Catalog.unavailable(reason);
+            }
+
+            @Override
+            public Runnable onChange(Runnable listener) {
+                return () -> {};
+            }
+
+            @Override
+            public Set<TransportAddress> nodes() {
+                return Set.of();
+            }
+
+            @Override
+            public Flow<ByteString, ByteString, Circuit> dial(Dial dial) {
+                throw new IllegalStateException(reason);
+            }
+
+            @Override
+            public Terminator host(Binding binding, Consumer<IncomingDial> clients) {
+                throw new IllegalStateException(reason);
+            }
+        };
+    }
 }

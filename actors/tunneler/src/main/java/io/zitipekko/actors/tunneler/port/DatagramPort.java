@@ -52,11 +52,16 @@ final class DatagramPort {
             int mostSenders) {
         this.system = system;
         this.flows = new DatagramFlows(
-                system, dials, new DatagramFlows.Settings(service, idle, mostSenders, Optional.of(KEPT)), circuits, this::replies);
+                system,
+                dials,
+                new DatagramFlows.Settings(service, idle, mostSenders, Optional.of(KEPT)),
+                circuits,
+                this::replies);
     }
 
     CompletionStage<OpenPort> open(InetSocketAddress at) {
-        Pair<Pair<Sink<Datagram, NotUsed>, UniqueKillSwitch>, CompletionStage<UdpSocket.Bound>> socket = MergeHub.of(Datagram.class)
+        Pair<Pair<Sink<Datagram, NotUsed>, UniqueKillSwitch>, CompletionStage<UdpSocket.Bound>> socket = MergeHub.of(
+                        Datagram.class)
                 .viaMat(KillSwitches.<Datagram>single(), Keep.both())
                 .viaMat(UdpSocket.bind(system.classicSystem(), at), Keep.both())
                 .to(Sink.foreach(this::arrived))
@@ -81,7 +86,10 @@ final class DatagramPort {
         if (port != null) {
             InetAddress asked = datagram.local();
             flows.offer(
-                    new Client(Protocol.UDP, datagram.peer(), asked == null ? port : new InetSocketAddress(asked, port.getPort())),
+                    new Client(
+                            Protocol.UDP,
+                            datagram.peer(),
+                            asked == null ? port : new InetSocketAddress(asked, port.getPort())),
                     datagram.data());
         }
     }

@@ -12,7 +12,8 @@ import org.apache.pekko.Done;
  * @param closing closes the port; its connections stay
  * @param ended done when the port is closed, also if nobody asked for it
  */
-public record OpenPort(InetSocketAddress address, Supplier<CompletionStage<Done>> closing, CompletionStage<Done> ended) {
+public record OpenPort(
+        InetSocketAddress address, Supplier<CompletionStage<Done>> closing, CompletionStage<Done> ended) {
     /** Done when the port can be opened again. */
     public CompletionStage<Done> close() {
         return closing.get();

@@ -5,12 +5,8 @@ import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.transport.address.AddressPattern;
-import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.dial.LocalInterface;
 import io.zitipekko.transport.eventloop.KeepAlive;
-import io.zitipekko.transport.logging.LogLine;
-import io.zitipekko.transport.refusal.RefusalLimiter;
-import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,15 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
-import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SystemMaterializer;
-import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Tcp;
-import org.apache.pekko.util.ByteString;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Opens the TCP or UDP port of a service, and gives each client a circuit. */
 public final class PortOpener {
@@ -41,9 +32,11 @@ public final class PortOpener {
     private PortOpener() {}
 
     /** Opens the port. Fails if another program uses it. */
-    static CompletionStage<OpenPort> open(ClassicActorSystemProvider system, ServicePort port, Dials dials, Duration udpIdle) {
+    static CompletionStage<OpenPort> open(
+            ClassicActorSystemProvider system, ServicePort port, Dials dials, Duration udpIdle) {
         try {
-            InetSocketAddress at = new InetSocketAddress(local(port.bind().host()), port.bind().port());
+            InetSocketAddress at =
+                    new InetSocketAddress(local(port.bind().host()), port.bind().port());
             return open(system, port.service(), Protocol.of(port.bind().type()), at, dials, udpIdle);
         } catch (IOException | RuntimeException e) {
             // A port that cannot be opened must not end the others.
@@ -53,9 +46,20 @@ public final class PortOpener {
 
     /** Opens a port that stays open, whether or not an identity may dial the service. */
     public static CompletionStage<OpenPort> open(
-            ClassicActorSystemProvider system, String service, Protocol protocol, InetSocketAddress at, Dials dials, Duration udpIdle) {
+            ClassicActorSystemProvider system,
+            String service,
+            Protocol protocol,
+            InetSocketAddress at,
+            Dials dials,
+            Duration udpIdle) {
         return protocol == Protocol.UDP
-                ? new DatagramPort(system, dials, service, client -> dials.named(service, client), udpIdle, DatagramPort.MOST_SENDERS)
+                ? new DatagramPort(
+                                system,
+                                dials,
+                                service,
+                                client -> dials.named(service, client),
+                                udpIdle,
+                                DatagramPort.MOST_SENDERS)
                         .open(at)
                 : connections(system, service, dials, at);
     }

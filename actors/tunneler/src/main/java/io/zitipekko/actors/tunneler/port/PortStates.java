@@ -20,13 +20,16 @@ public final class PortStates {
     public Map<String, List<String>> listening() {
         return listening.stream()
                 .sorted(Comparator.comparing(port -> port.bind().toString()))
-                .collect(Collectors.groupingBy(ServicePort::service, Collectors.mapping(port -> port.bind().toString(), Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        ServicePort::service,
+                        Collectors.mapping(port -> port.bind().toString(), Collectors.toList())));
     }
 
     /** Why a service lacks a port, by its name. */
     public Map<String, String> problems() {
         Map<String, String> problems = new HashMap<>(wanted.problems());
-        failures.forEach((port, reason) -> problems.put(port.service(), "cannot listen at " + port.bind() + ": " + reason));
+        failures.forEach(
+                (port, reason) -> problems.put(port.service(), "cannot listen at " + port.bind() + ": " + reason));
         return problems;
     }
 }

@@ -28,7 +28,9 @@ public record ServicePort(String service, TransportAddress bind) {
                 ? Optional.of(new ServicePort(
                         parts.group(1),
                         new TransportAddress(
-                                Objects.requireNonNullElse(parts.group(3), "tcp"), binding, Integer.parseInt(parts.group(2)))))
+                                Objects.requireNonNullElse(parts.group(3), "tcp"),
+                                binding,
+                                Integer.parseInt(parts.group(2)))))
                 : Optional.empty();
     }
 }

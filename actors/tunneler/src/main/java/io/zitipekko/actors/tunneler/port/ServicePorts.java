@@ -2,15 +2,15 @@ package io.zitipekko.actors.tunneler.port;
 
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.status.ChangeLog;
-import java.util.HashSet;
-import java.util.Set;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
@@ -61,7 +61,11 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
     private final Map<ServicePort, Optional<OpenPort>> ports = new HashMap<>();
 
     private ServicePorts(
-            ActorContext<Command> context, TimerScheduler<Command> timers, PortSettings settings, Dials dials, PortStates states) {
+            ActorContext<Command> context,
+            TimerScheduler<Command> timers,
+            PortSettings settings,
+            Dials dials,
+            PortStates states) {
         super(context);
         this.timers = timers;
         this.settings = settings;
@@ -90,8 +94,11 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
 
     private Behavior<Command> onCompare() {
         WantedPorts wanted = WantedPorts.of(dials.table(), settings);
-        if (wanted.ports().size() > MAX_LOGGED && wanted.ports().size() != states.wanted.ports().size()) {
-            LOG.info("offering services at {} ports (ZITI_PEKKO_LOG=DEBUG lists them)", wanted.ports().size());
+        if (wanted.ports().size() > MAX_LOGGED
+                && wanted.ports().size() != states.wanted.ports().size()) {
+            LOG.info(
+                    "offering services at {} ports (ZITI_PEKKO_LOG=DEBUG lists them)",
+                    wanted.ports().size());
         }
         states.wanted = wanted;
         try (ChangeLog log = new ChangeLog(LOG)) {
@@ -181,9 +188,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
         ports.put(port, Optional.empty());
         getContext().pipeToSelf(open.close(), (done, failure) -> new Closed(port));
         states.listening.remove(port);
-        info()
-                .serviceName(port.service())
-                .log("service {} is no longer listening at {}", port.service(), port.bind());
+        info().serviceName(port.service()).log("service {} is no longer listening at {}", port.service(), port.bind());
     }
 
     private Behavior<Command> onClosed(Closed closed) {

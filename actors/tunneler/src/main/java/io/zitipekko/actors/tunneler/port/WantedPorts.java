@@ -28,12 +28,11 @@ record WantedPorts(Set<ServicePort> ports, Map<String, String> problems, Map<Str
 
     static WantedPorts of(DialTable table, PortSettings settings) {
         WantedPorts wanted = new WantedPorts(new LinkedHashSet<>(), new HashMap<>(), new LinkedHashMap<>());
-        table.services().stream()
-                .map(DialedService::name)
-                .distinct()
-                .forEach(name -> table.named(name).ifPresent(service -> wanted.addConfigured(service.service(), settings)));
+        table.services().stream().map(DialedService::name).distinct().forEach(name -> table.named(name)
+                .ifPresent(service -> wanted.addConfigured(service.service(), settings)));
         // Until an identity knows its services, every service would seem to be missing.
-        boolean known = table.identities().stream().anyMatch(identity -> identity.catalog().problem().isEmpty());
+        boolean known = table.identities().stream()
+                .anyMatch(identity -> identity.catalog().problem().isEmpty());
         for (ServicePort port : settings.ports()) {
             Optional<DialedService> service = table.named(port.service());
             if (service.isPresent() && !service.get().service().configs().containsKey(PortSettings.CONFIG)) {

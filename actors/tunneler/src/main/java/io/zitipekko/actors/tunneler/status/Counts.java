@@ -45,9 +45,10 @@ public final class Counts {
         refused.increment();
         String text = reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) : reason;
         TunnelStatus.Refusal last = refusals.peekLast();
-        long before = last != null && last.service().equals(service) && last.reason().equals(text)
-                ? refusals.removeLast().count()
-                : 0;
+        long before =
+                last != null && last.service().equals(service) && last.reason().equals(text)
+                        ? refusals.removeLast().count()
+                        : 0;
         refusals.add(new TunnelStatus.Refusal(clock.instant(), service, client, text, before + 1));
         if (refusals.size() > KEPT_REFUSALS) {
             refusals.remove();
@@ -55,7 +56,8 @@ public final class Counts {
     }
 
     public TunnelStatus.Counters counters(long open) {
-        return new TunnelStatus.Counters(open, dialed.sum(), hosted.sum(), refused.sum(), overLimit.sum(), dropped.sum());
+        return new TunnelStatus.Counters(
+                open, dialed.sum(), hosted.sum(), refused.sum(), overLimit.sum(), dropped.sum());
     }
 
     public synchronized List<TunnelStatus.Refusal> refusals() {

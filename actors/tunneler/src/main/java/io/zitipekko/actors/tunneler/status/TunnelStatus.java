@@ -39,7 +39,13 @@ public record TunnelStatus(List<Identity> identities, Counters counters, List<Re
      * @param failedCheck the reason of a health check that fails
      */
     public record Hosted(
-            String service, String server, String instance, int cost, String precedence, String problem, String failedCheck) {}
+            String service,
+            String server,
+            String instance,
+            int cost,
+            String precedence,
+            String problem,
+            String failedCheck) {}
 
     /**
      * @param open TCP connections and UDP flows, dialed or hosted, including those that are being opened

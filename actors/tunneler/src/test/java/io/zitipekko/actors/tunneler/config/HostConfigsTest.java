@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.tunneler.overlay.Precedence;
-import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.control.RouteErrorCode;
+import io.zitipekko.transport.control.RouteException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

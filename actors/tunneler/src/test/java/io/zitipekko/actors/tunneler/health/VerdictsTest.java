@@ -1,9 +1,7 @@
 package io.zitipekko.actors.tunneler.health;
 
-import io.zitipekko.actors.tunneler.overlay.Rank;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.tunneler.overlay.Precedence;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.actors.tunneler.config.HealthCheck.Action;
 import io.zitipekko.actors.tunneler.config.HealthCheck.ChangeCost;
@@ -12,6 +10,8 @@ import io.zitipekko.actors.tunneler.config.HealthCheck.MarkHealthy;
 import io.zitipekko.actors.tunneler.config.HealthCheck.MarkUnhealthy;
 import io.zitipekko.actors.tunneler.config.HealthCheck.SendEvent;
 import io.zitipekko.actors.tunneler.config.HealthCheck.Trigger;
+import io.zitipekko.actors.tunneler.overlay.Precedence;
+import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.transport.address.TransportAddress;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package io.zitipekko.actors.tunneler.port;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Client;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 import io.zitipekko.transport.address.FreePorts;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -57,8 +57,8 @@ final class DatagramPortTest {
     void aPortOnAllAddressesAnswersFromTheOneThatWasAsked() throws Exception {
         OpenPort port = new DatagramPort(
                         kit.system(),
- dials,
- "dns",
+                        dials,
+                        "dns",
                         client -> Flow.of(ByteString.class)
                                 .map(data -> ByteString.fromArray(
                                         client.destination().getAddress().getAddress())),

@@ -1,0 +1,310 @@
+package io.zitipekko.actors.tunneler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.zitipekko.actors.tunneler.circuit.Limits;
+import io.zitipekko.actors.tunneler.config.AppData;
+import io.zitipekko.actors.tunneler.dial.DatagramFlows;
+import io.zitipekko.actors.tunneler.host.HostSettings;
+import io.zitipekko.actors.tunneler.overlay.Circuit;
+import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.actors.tunneler.overlay.Dial;
+import io.zitipekko.actors.tunneler.overlay.MemoryOverlay;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.transport.dial.TcpConnection;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.stream.BoundedSourceQueue;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One engine serves a client and a host. The host's servers send each element back. */
+final class EngineTest {
+    private static final ActorTestKit KIT = ActorTestKit.create();
+    private static final InetSocketAddress PROGRAM = new InetSocketAddress("192.0.2.7", 4_000);
+    private static final String HOST = "{\"protocol\":\"tcp\",\"address\":\"server\",\"port\":1%s}";
+
+    private final MemoryOverlay alice = new MemoryOverlay(KIT.system(), "alice");
+    private final MemoryOverlay server = alice.peer("server");
+    private final Engine engine = Engine.start(
+            KIT.system(),
+            EngineSettings.BARE
+                    .withIntercepts()
+                    .withLimits(new Limits(4, 1_000, 1_500))
+                    .withHosting(HostSettings.BY_CONFIGS
+                            .withSockets((system, to, source, timeout) -> Flow.of(ByteString.class)
+                                    .mapMaterializedValue(any ->
+                                            CompletableFuture.completedFuture(new TcpConnection(PROGRAM, PROGRAM))))
+                            .withResolver(allowed -> Flow.of(ByteString.class)
+                                    .map(name ->
+                                            ByteString.fromString("allowed: " + allowed.test(name.utf8String()))))));
+
+    private record Connection(BoundedSourceQueue<ByteString> out, Circuit circuit, SinkQueueWithCancel<ByteString> in) {
+        String ask(String text) {
+            out.offer(ByteString.fromString(text));
+            return in.pull()
+                    .toCompletableFuture()
+                    .orTimeout(25, TimeUnit.SECONDS)
+                    .join()
+                    .orElseThrow()
+                    .utf8String();
+        }
+    }
+
+    EngineTest() {
+        engine.add("alice", alice);
+        engine.add("server", server);
+    }
+
+    @AfterAll
+    static void stop() {
+        KIT.shutdownTestKit();
+    }
+
+    private static String intercept(String address, String more) {
+        return "{\"protocols\":[\"tcp\",\"udp\"],\"addresses\":[\"" + address
+                + "\"],\"portRanges\":[{\"low\":80,\"high\":89}]" + more + "}";
+    }
+
+    private void service(String name) {
+        service(name, "", "");
+    }
+
+    private void service(String name, String dial, String host) {
+        alice.intercept(name, intercept("*." + name, dial));
+        server.bind(name, HOST.formatted(host));
+        await().until(() -> engine.dials().table().named(name).isPresent()
+                && !server.terminators(name).isEmpty());
+    }
+
+    private static Client client(Protocol protocol, String name, int port) {
+        return new Client(protocol, PROGRAM, new InetSocketAddress("100.64.0.9", port), name);
+    }
+
+    private Connection connect(String name) {
+        return run(engine.dials().intercepted(client(Protocol.TCP, name, 80)));
+    }
+
+    private static Connection run(Flow<ByteString, ByteString, Circuit> flow) {
+        return Source.<ByteString>queue(8)
+                .viaMat(flow, Keep.both())
+                .toMat(Sink.<ByteString>queue(), (first, in) -> new Connection(first.first(), first.second(), in))
+                .run(KIT.system());
+    }
+
+    @Test
+    void theHostLearnsAllOfTheClientAndTemplatesAreFilled() {
+        service(
+                "web",
+                ",\"sourceIp\":\"$src_ip:$src_port\",\"dialOptions\":{\"connectTimeoutSeconds\":7,"
+                        + "\"identity\":\"$dst_hostname/$tunneler_id.appData[site]$tunneler_id.appData[none]\"}",
+                ",\"allowedSourceAddresses\":[\"192.0.2.0/24\"],\"listenOptions\":{\"identity\":\"$tunneler_id.name.web/berlin\"}");
+
+        assertThat(connect("server.web").ask("hello")).isEqualTo("hello");
+
+        Dial dial = alice.dials.get(0);
+        assertThat(dial.timeout()).contains(Duration.ofSeconds(7));
+        assertThat(AppData.read(Optional.of(dial.appData().toArray())).values())
+                .isEqualTo(Map.of(
+                        "dst_protocol",
+                        "tcp",
+                        "dst_hostname",
+                        "server.web",
+                        "dst_ip",
+                        "100.64.0.9",
+                        "dst_port",
+                        "80",
+                        "src_protocol",
+                        "tcp",
+                        "src_ip",
+                        "192.0.2.7",
+                        "src_port",
+                        "4000",
+                        "source_addr",
+                        "192.0.2.7:4000"));
+    }
+
+    @Test
+    void anIpv6SourceGetsBracketsBeforeItsPort() {
+        Client client = new Client(Protocol.TCP, new InetSocketAddress("fd00::7", 9), PROGRAM);
+
+        assertThat(AppData.of(client)
+                        .withSource("$src_ip:$src_port", alice.catalog())
+                        .values())
+                .containsEntry("source_addr", "[fd00::7]:9");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dial", "bind"})
+    void aChangeClosesOnlyTheConnectionsThatLostTheirRight(String right) {
+        service("web");
+        service("db");
+        Connection web = connect("a.web");
+        Connection db = connect("a.db");
+        web.ask("1");
+        db.ask("1");
+
+        alice.intercept("web", intercept("elsewhere", ""));
+        server.bind("web", HOST.formatted(",\"listenOptions\":{\"cost\":5}"));
+        (right.equals("dial") ? alice : server).remove("db");
+
+        await().until(() -> engine.status().counters().open() == 2
+                && server.terminators("web").get(0).rank().cost() == 5);
+        assertThatThrownBy(() -> db.ask("2")).hasMessageContaining(right + " access lost");
+        assertThat(web.ask("2")).isEqualTo("2");
+    }
+
+    @Test
+    void anIdentityThatLeavesTakesItsTerminatorsAndConnectionsAlong() {
+        service("web");
+        connect("a.web").ask("1");
+
+        engine.remove("server");
+
+        await().until(() -> server.terminators("web").isEmpty()
+                && engine.status().counters().open() == 0);
+        assertThat(engine.status().identities())
+                .extracting(TunnelStatus.Identity::name)
+                .containsExactly("alice");
+    }
+
+    @Test
+    void beyondTheLimitTheNewestConnectionIsRefusedAndCounted() {
+        service("web");
+        Connection first = connect("a.web");
+        Connection second = connect("a.web");
+
+        assertThatThrownBy(() -> connect("a.web").ask("3")).hasMessageContaining("limit of 4");
+
+        assertThat(first.ask("1") + second.ask("2")).isEqualTo("12");
+        assertThat(engine.status().counters().overLimit()).isOne();
+        first.out().complete();
+        await().until(() -> engine.status().counters().open() == 2);
+        assertThat(connect("a.web").ask("4")).isEqualTo("4");
+    }
+
+    @Test
+    void theStatusSaysWhatWorksAndWhyTheRestDoesNot() {
+        server.bind("broken", "{}");
+        service("web");
+
+        connect("nowhere");
+        connect("nowhere");
+
+        await().until(() -> engine.status().identities().get(1).hosted().size() == 2);
+        TunnelStatus status = engine.status();
+        assertThat(status.identities().get(0).dialed())
+                .containsExactly(new TunnelStatus.Dialed(
+                        "web", List.of("tcp", "udp"), List.of("*.web"), List.of("80-89"), List.of(), ""));
+        assertThat(status.identities().get(1).hosted())
+                .containsExactly(
+                        new TunnelStatus.Hosted("broken", "", "", 0, "", "host.v1: address is missing", ""),
+                        new TunnelStatus.Hosted("web", "tcp:server:1", "", 0, "default", "", ""));
+        assertThat(status.refusals()).singleElement().satisfies(refusal -> {
+            assertThat(refusal.reason()).isEqualTo("no service intercepts tcp:nowhere:80");
+            assertThat(refusal.count()).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void aClientThatLooksUpNamesReachesTheResolver() {
+        service("web", "", ",\"allowedAddresses\":[\"*.web\"]");
+
+        Connection names = run(engine.dials()
+                .resolver(engine.dials().table().ofWildcard("a.web").orElseThrow(), PROGRAM));
+
+        assertThat(List.of(names.ask("a.web"), names.ask("a.db"))).containsExactly("allowed: true", "allowed: false");
+    }
+
+    private DatagramFlows flows(
+            Duration idle, int max, Function<Client, Flow<ByteString, ByteString, ?>> circuits, Queue<String> replies) {
+        return new DatagramFlows(
+                KIT.system(),
+                engine.dials(),
+                new DatagramFlows.Settings("", idle, max, Optional.empty()),
+                circuits,
+                client -> Sink.foreach(data -> replies.add(client.destination().getPort() + " " + data.utf8String())));
+    }
+
+    @Test
+    void eachDestinationOfASenderHasItsOwnFlowAndTheNewestIsRefused() {
+        service("web");
+        Queue<String> replies = new ConcurrentLinkedQueue<>();
+        DatagramFlows flows = flows(Duration.ofMinutes(5), 2, engine.dials()::intercepted, replies);
+
+        for (int port : List.of(80, 81, 82, 80)) {
+            flows.offer(client(Protocol.UDP, "a.web", port), ByteString.fromString("x"));
+        }
+
+        await().untilAsserted(() -> assertThat(replies).containsExactlyInAnyOrder("80 x", "80 x", "81 x"));
+        assertThat(alice.dials).hasSize(2);
+        assertThat(engine.status().counters().overLimit()).isOne();
+        flows.close();
+        await().until(() -> engine.status().counters().open() == 0);
+    }
+
+    @Test
+    void anIdleFlowEnds() {
+        service("web");
+
+        flows(Duration.ofMillis(100), 2, engine.dials()::intercepted, new ConcurrentLinkedQueue<>())
+                .offer(client(Protocol.UDP, "a.web", 80), ByteString.fromString("x"));
+
+        assertThat(alice.dials).hasSize(1);
+        await().until(() -> engine.status().counters().open() == 0);
+    }
+
+    @Test
+    void datagramsWaitForTheirCircuitWithinTheLimitsOfAFlowAndOfAll() {
+        CompletableFuture<Flow<ByteString, ByteString, NotUsed>> circuit = new CompletableFuture<>();
+        Queue<String> replies = new ConcurrentLinkedQueue<>();
+        DatagramFlows flows = flows(Duration.ofMinutes(5), 9, client -> Flow.completionStageFlow(circuit), replies);
+
+        for (int port : List.of(80, 81)) {
+            for (String text : List.of("a", "b", "c")) {
+                flows.offer(client(Protocol.UDP, "", port), ByteString.fromString(text.repeat(300)));
+            }
+        }
+        circuit.complete(Flow.of(ByteString.class).map(data -> data.take(1)));
+
+        await().untilAsserted(() -> assertThat(replies).containsExactlyInAnyOrder("80 a", "80 b", "81 a"));
+        assertThat(engine.status().counters().droppedDatagrams()).isEqualTo(3);
+    }
+
+    @Test
+    void thousandsOfServicesArriveInFewTables() {
+        AtomicInteger tables = new AtomicInteger();
+        engine.dials().subscribe(table -> tables.incrementAndGet());
+
+        for (int i = 0; i < 2_000; i++) {
+            alice.intercept("s" + i, intercept("s" + i + ".test", ""));
+            server.bind("s" + i, HOST.formatted(""));
+        }
+
+        await().atMost(Duration.ofSeconds(60)).until(() -> engine.hosted().size() == 2_000);
+        assertThat(connect("s1999.test").ask("1")).isEqualTo("1");
+        assertThat(tables.get()).isBetween(2, 200);
+    }
+}

@@ -1,0 +1,98 @@
+package io.zitipekko.command.tunnel;
+
+import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the identity files in a directory while they are there. It looks every second, which also works for mounted
+ * secrets and network file systems. A file that fails is tried again when it changes. Other changes are ignored, because
+ * the SDK itself rewrites a file when it renews its certificate.
+ */
+final class IdentityDirectory implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(IdentityDirectory.class);
+
+    private record Attempt(FileTime written, CompletableFuture<?> login) {}
+
+    private final Path directory;
+    private final Logins logins;
+    private final Map<Path, Attempt> known = new HashMap<>();
+    private final LogOnce problem = new LogOnce();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "identity-dir");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    IdentityDirectory(Path directory, Logins logins) {
+        this.directory = directory;
+        this.logins = logins;
+        var unused = timer.scheduleWithFixedDelay(this::look, 0, 1, TimeUnit.SECONDS);
+    }
+
+    private void look() {
+        Map<Path, FileTime> present = new TreeMap<>();
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.filter(IdentityDirectory::isIdentity).toList()) {
+                present.put(file, Files.getLastModifiedTime(file));
+            }
+        } catch (IOException | UncheckedIOException e) {
+            problem.log(LOG::warn, "cannot read " + directory + ", keeping its identities: " + Explanation.of(e));
+            return;
+        }
+        if (present.isEmpty()) {
+            problem.log(LOG::warn, directory + " has no identity file (*.json) yet");
+        } else {
+            problem.clear();
+        }
+        for (Path file : List.copyOf(known.keySet())) {
+            if (!present.containsKey(file)) {
+                LOG.info("{} was removed, logging out", file);
+                known.remove(file);
+                logins.remove(file);
+            }
+        }
+        present.forEach(this::serve);
+    }
+
+    private static boolean isIdentity(Path file) {
+        String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+        return name.endsWith(".json") && !name.startsWith(".") && Files.isRegularFile(file);
+    }
+
+    private void serve(Path file, FileTime written) {
+        Attempt last = known.get(file);
+        if (last != null
+                && !(last.login().isCompletedExceptionally() && !last.written().equals(written))) {
+            return;
+        }
+        CompletionStage<?> login = logins.add(file).whenComplete((ziti, failure) -> {
+            if (failure != null && Files.exists(file)) {
+                LOG.warn("skipping {} until it changes: {}", file, Explanation.of(failure));
+            }
+        });
+        known.put(file, new Attempt(written, login.toCompletableFuture()));
+    }
+
+    @Override
+    public void close() {
+        timer.shutdown();
+    }
+}

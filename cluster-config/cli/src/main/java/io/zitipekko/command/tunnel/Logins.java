@@ -1,0 +1,122 @@
+package io.zitipekko.command.tunnel;
+
+import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.overlay.Overlay;
+import io.zitipekko.command.application.Applications;
+import io.zitipekko.command.credentials.CredentialOptions;
+import io.zitipekko.node.tunnel.SdkOverlay;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.login.LoginOptions;
+import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.Explanation;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs in the identities of files, and gives them to the engine. Each waits for its own controllers. Thread-safe. */
+final class Logins {
+    private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+    /** There is one terminal. */
+    private static final Object PROMPT = new Object();
+
+    private final ActorSystem<?> system;
+    private final Engine engine;
+    private final CredentialOptions proof;
+    private final boolean several;
+    private final Map<String, CompletableFuture<ZitiContext>> logins = new HashMap<>();
+
+    /** @param several whether a prompt must say which identity asks */
+    Logins(ActorSystem<?> system, Engine engine, CredentialOptions proof, boolean several) {
+        this.system = system;
+        this.engine = engine;
+        this.proof = proof;
+        this.several = several;
+    }
+
+    /** Completes after the login. Fails when the file is unusable or a controller rejects it; the status then says so. */
+    CompletionStage<?> add(Path file) {
+        String key = key(file);
+        CompletableFuture<ZitiContext> login;
+        synchronized (this) {
+            CompletableFuture<ZitiContext> known = logins.get(key);
+            if (known != null && !known.isCompletedExceptionally()) {
+                return known;
+            }
+            engine.add(key, Overlay.unavailable("not logged in yet (the log has the reason)"));
+            login = begin(file);
+            logins.put(key, login);
+        }
+        return login.whenComplete((ziti, failure) -> answered(key, login, ziti, failure));
+    }
+
+    private CompletableFuture<ZitiContext> begin(Path file) {
+        try {
+            return Applications.login(file, proof, options -> several ? naming(file, options) : options)
+                    .apply(system)
+                    .toCompletableFuture();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private static LoginOptions naming(Path file, LoginOptions options) {
+        return options.withCodes(request -> CompletableFuture.supplyAsync(() -> {
+            synchronized (PROMPT) {
+                System.err.println("login of " + PlainText.of(file.toString()));
+                return options.codes().code(request).toCompletableFuture().join();
+            }
+        }));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The file may have been removed and added again meanwhile.
+    private synchronized void answered(
+            String key, CompletableFuture<ZitiContext> login, @Nullable ZitiContext ziti, @Nullable Throwable failure) {
+        if (login != logins.get(key)) {
+            return;
+        }
+        if (ziti != null) {
+            LOG.info("logged in with {}", key);
+            engine.add(key, SdkOverlay.following(system, ziti));
+        } else if (failure != null) {
+            engine.add(key, Overlay.unavailable(Explanation.of(failure)));
+        }
+    }
+
+    /** Closes the identity's connections and logs out. */
+    void remove(Path file) {
+        var unused = remove(key(file));
+    }
+
+    private synchronized CompletableFuture<Done> remove(String key) {
+        CompletableFuture<ZitiContext> login = logins.remove(key);
+        engine.remove(key);
+        return logOut(login);
+    }
+
+    private static CompletableFuture<Done> logOut(@Nullable CompletableFuture<ZitiContext> login) {
+        // Cancelling ends the attempts of one that still waits.
+        return login == null || login.cancel(false) || login.isCompletedExceptionally()
+                ? CompletableFuture.completedFuture(Done.done())
+                : Applications.logOut(login.join());
+    }
+
+    /** Logs all out. Their peers get the data that is on its way. */
+    synchronized CompletionStage<?> close() {
+        List<CompletableFuture<ZitiContext>> all = List.copyOf(logins.values());
+        logins.clear();
+        engine.close();
+        return CompletableFuture.allOf(all.stream().map(Logins::logOut).toArray(CompletableFuture<?>[]::new));
+    }
+
+    private static String key(Path file) {
+        return file.toAbsolutePath().normalize().toString();
+    }
+}
