@@ -219,14 +219,14 @@ final class TproxyIT {
         first.send("pool 100.64.0.0/10").awaitLine("applied []");
         assertThat(host.run(CURL + "100.64.0.5")).endsWith(" to 100.64.0.5:80");
 
-        // Frozen first, or it might replace the shell that cleans up.
+        // The children die first, so that none cleans up. Right after a change, no check is due that would replace
+        // them.
         ProcessHandle jvm = first.handle();
-        assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + jvm.pid())
-                        .start()
-                        .waitFor())
-                .isZero();
-        jvm.descendants().forEach(ProcessHandle::destroyForcibly);
-        first.close();
+        List<ProcessHandle> children = jvm.descendants().toList();
+        first.send("pool 100.64.0.0/10").awaitLine("applied []");
+        children.forEach(ProcessHandle::destroyForcibly);
+        jvm.destroyForcibly();
+        first.finish();
         assertThat(host.run(STATE)).contains("100.64.0.0/10");
         Running second = host.start(Host.java(TinyTunneler.class));
         second.awaitLine("started");
