@@ -501,8 +501,7 @@ public final class ZitiContext {
      * services with similar names.
      */
     public CompletionStage<ServiceDetail> knownService(String name) {
-        catalog.forget(name);
-        return catalog.knownService(name);
+        return catalog.currentService(name);
     }
 
     /**

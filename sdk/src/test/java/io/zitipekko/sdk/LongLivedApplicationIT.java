@@ -176,7 +176,7 @@ class LongLivedApplicationIT {
             controller.requests.clear();
             second.channels.forEach(channel -> channel.close("the router restarts"));
             await().until(() -> controller.requests.stream()
-                            .filter("POST /sessions"::equals)
+                            .filter("GET /current-identity/edge-routers"::equals)
                             .count()
                     > 1);
             assertThat(binding.routers()).containsExactly("router-1");

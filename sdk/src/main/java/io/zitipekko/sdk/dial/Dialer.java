@@ -59,8 +59,12 @@ public final class Dialer {
 
     private record Dialed(OutgoingConnection connection, OpenConnection open, EdgeChannel channel) {}
 
-    /** @param session permission to dial; empty when the router checks the permission itself */
-    private record Route(EdgeChannel channel, ApiSession apiSession, Optional<ServiceSession> session) {}
+    /**
+     * @param session permission to dial; empty when the router checks the permission itself
+     * @param guessed whether it is unknown if the service allows the router
+     */
+    private record Route(
+            EdgeChannel channel, ApiSession apiSession, Optional<ServiceSession> session, boolean guessed) {}
 
     private final SessionRefresher keeper;
     private final ServiceCatalog catalog;
@@ -117,7 +121,7 @@ public final class Dialer {
             }
             return posture.prepare(service)
                     .thenCompose(ready -> keeper.session())
-                    .thenCompose(session -> way(service, session))
+                    .thenCompose(session -> way(service, session, catalog.likelyRouters(service)))
                     .handle((way, failure) -> {
                         if (failure == null) {
                             return dialOver(way, service, options, mayRetry);
@@ -144,21 +148,22 @@ public final class Dialer {
                         : CompletableFuture.failedStage(ZitiException.unwrapped(refusal)));
     }
 
-    private CompletionStage<Route> way(ServiceDetail service, ApiSession session) {
+    private CompletionStage<Route> way(ServiceDetail service, ApiSession session, List<EdgeRouterDetail> likely) {
         if (!session.hasAccessToken()) {
             return wayWithSession(service);
         }
-        return catalog.edgeRouters(service)
+        boolean guess = channels.isConnectedToAny(session, likely);
+        return (guess ? CompletableFuture.completedStage(likely) : catalog.edgeRouters(service))
                 .thenCompose(routers -> channels.best(session, routers))
                 .thenCompose(channel -> channel.connectsWithoutSession()
-                        ? CompletableFuture.completedStage(new Route(channel, session, Optional.empty()))
+                        ? CompletableFuture.completedStage(new Route(channel, session, Optional.empty(), guess))
                         : wayWithSession(service));
     }
 
     private CompletionStage<Route> wayWithSession(ServiceDetail service) {
         return catalog.session(service, ServiceSession.Type.DIAL)
                 .thenCompose(session -> channels.best(session.apiSession(), catalog.edgeRouters(service, session))
-                        .thenApply(channel -> new Route(channel, session.apiSession(), Optional.of(session))));
+                        .thenApply(channel -> new Route(channel, session.apiSession(), Optional.of(session), false)));
     }
 
     private static boolean isRefusedByController(Throwable failure) {
@@ -168,36 +173,62 @@ public final class Dialer {
     private CompletionStage<Dialed> dialOver(Route way, ServiceDetail service, DialOptions options, boolean mayRetry) {
         return posture.tell(way.channel(), way.apiSession())
                 .thenCompose(told -> connect(way, service, options))
-                .exceptionallyCompose(failure -> {
-                    Throwable cause = ZitiException.unwrapped(failure);
-                    catalog.forget(service, ServiceSession.Type.DIAL);
-                    if (!mayRetry) {
-                        return again(service, options, false, cause);
+                .exceptionallyCompose(failure -> way.guessed()
+                        ? afterGuess(way, service, options, mayRetry, failure)
+                        : afterRefusal(way, service, options, mayRetry, failure));
+    }
+
+    /** Dials through one of the service's own routers if the guess was wrong. */
+    private CompletionStage<Dialed> afterGuess(
+            Route way, ServiceDetail service, DialOptions options, boolean mayRetry, Throwable failure) {
+        return catalog.edgeRouters(service)
+                .handle((allowed, unknown) -> {
+                    if (unknown != null
+                            && ZitiException.unwrapped(unknown) instanceof ZitiException none
+                            && none.kind() == ZitiException.Kind.NO_ROUTER) {
+                        return CompletableFuture.<Dialed>failedStage(none);
                     }
-                    if (!(cause instanceof ZitiException refusal)) {
-                        return unlessMadeAnew(service, options, cause);
+                    boolean wrong = unknown == null
+                            && allowed.stream().noneMatch(router -> router.name()
+                                    .equals(way.channel().router()));
+                    if (wrong) {
+                        catalog.guessedWrongly();
                     }
-                    if (isTooEarly(refusal)) {
-                        return posture.refused(service, refusal)
-                                .thenRunAsync(posture::forget, A_MOMENT_LATER)
-                                .thenCompose(later -> dial(service.name(), options, false));
-                    }
-                    if (isCurable(refusal)) {
-                        if (refusal.code()
-                                .filter(EdgeErrorCode.INVALID_API_SESSION::equals)
-                                .isPresent()) {
-                            keeper.invalidate(way.apiSession());
-                        }
-                        return dial(service.name(), options, false);
-                    }
-                    if (refusal.kind() == ZitiException.Kind.NO_HOST) {
-                        return unlessMadeAnew(service, options, cause);
-                    }
-                    return isOffline(way, service)
-                            .thenCompose(offline -> offline
-                                    ? dial(service.name(), options, false)
-                                    : unlessMadeAnew(service, options, cause));
-                });
+                    return wrong
+                            ? way(service, way.apiSession(), List.of())
+                                    .thenCompose(right -> dialOver(right, service, options, mayRetry))
+                            : afterRefusal(way, service, options, mayRetry, failure);
+                })
+                .thenCompose(stage -> stage);
+    }
+
+    private CompletionStage<Dialed> afterRefusal(
+            Route way, ServiceDetail service, DialOptions options, boolean mayRetry, Throwable failure) {
+        Throwable cause = ZitiException.unwrapped(failure);
+        catalog.forget(service, ServiceSession.Type.DIAL);
+        if (!mayRetry) {
+            return again(service, options, false, cause);
+        }
+        if (!(cause instanceof ZitiException refusal)) {
+            return unlessMadeAnew(service, options, cause);
+        }
+        if (isTooEarly(refusal)) {
+            return posture.refused(service, refusal)
+                    .thenRunAsync(posture::forget, A_MOMENT_LATER)
+                    .thenCompose(later -> dial(service.name(), options, false));
+        }
+        if (isCurable(refusal)) {
+            if (refusal.code().filter(EdgeErrorCode.INVALID_API_SESSION::equals).isPresent()) {
+                keeper.invalidate(way.apiSession());
+            }
+            return dial(service.name(), options, false);
+        }
+        if (refusal.kind() == ZitiException.Kind.NO_HOST) {
+            return unlessMadeAnew(service, options, cause);
+        }
+        return isOffline(way, service)
+                .thenCompose(offline ->
+                        offline ? dial(service.name(), options, false) : unlessMadeAnew(service, options, cause));
     }
 
     /**

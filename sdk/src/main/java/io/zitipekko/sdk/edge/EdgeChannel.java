@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class EdgeChannel implements ChannelHandler {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeChannel.class);
     private static final int LAST_OWN_ID = 0x7ffffffd;
+    private static final int BINDS_AT_ONCE = 64;
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
     /** The Protobuf message with the index -1. */
     private static final ByteString FROM_THE_START = ByteString.fromInts(8, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1);
@@ -51,6 +52,7 @@ public final class EdgeChannel implements ChannelHandler {
     private final Channel channel;
     private final CircuitTimer timer;
     private final ConcurrentHashMap<Integer, MessageSink> sinks = new ConcurrentHashMap<>();
+    private final Turns binds = new Turns(BINDS_AT_ONCE);
     private final AtomicInteger lastId = new AtomicInteger();
     private volatile long latencyNanos = Long.MAX_VALUE;
     private volatile long lastHeard = System.nanoTime();
@@ -192,6 +194,11 @@ public final class EdgeChannel implements ChannelHandler {
     /** Sends a request and completes with its reply. */
     public CompletionStage<Message> request(Message message, Duration timeout) {
         return channel.request(Lane.HIGH, message, timeout);
+    }
+
+    /** Like {@link #request}, but waits while many Binds are unanswered. The timeout begins after that. */
+    public CompletionStage<Message> bind(Message bind, Duration timeout) {
+        return binds.take(() -> request(bind, timeout));
     }
 
     /** Sends a StateClosed for this id behind all queued messages. */

@@ -172,6 +172,14 @@ public final class EdgeChannels {
         return router.online() && router.address().isPresent();
     }
 
+    /** Whether {@link #best} has one of these routers at once, and it can open circuits. */
+    public boolean isConnectedToAny(ApiSession session, List<EdgeRouterDetail> routers) {
+        return fastest(
+                        session,
+                        routers.stream().filter(EdgeChannels::opensCircuits).toList())
+                .isPresent();
+    }
+
     private Optional<EdgeChannel> fastest(ApiSession session, List<EdgeRouterDetail> routers) {
         return routers.stream()
                 .map(router -> channels.get(new Key(session.id(), router.name(), Use.DIALING)))

@@ -199,23 +199,39 @@ final class Hosting implements LiveBinding {
         Duration pause = bound.size() < bindOptions.maxRouters()
                 ? search.next()
                 : REVIEW.plusMillis(ThreadLocalRandom.current().nextLong(REVIEW.toMillis() / 5));
-        review = system.scheduler().scheduleOnce(pause, this::review, system.dispatcher());
+        review = system.scheduler().scheduleOnce(pause, () -> review(pause), system.dispatcher());
     }
 
-    private void review() {
-        boolean due;
-        synchronized (this) {
-            due = !stopped && !retryScheduled && binding.isEmpty();
-        }
-        if (due) {
-            if (routers().size() < bindOptions.maxRouters()) {
-                // A new session comes with a new list of routers.
-                catalog.forgetSessions(service);
-            }
-            catalog.forget(service);
-            nextRound();
+    private void review(Duration pause) {
+        if (isSettled()) {
+            mayHaveMoreRouters(pause.dividedBy(4)).thenAccept(more -> {
+                if (more) {
+                    // A new session comes with a new list of routers.
+                    catalog.forgetSessions(service);
+                }
+                catalog.forgetUnlessFollowed(service);
+                if (isSettled()) {
+                    nextRound();
+                }
+            });
         }
         scheduleReview();
+    }
+
+    private synchronized boolean isSettled() {
+        return !stopped && !retryScheduled && binding.isEmpty();
+    }
+
+    /** Whether too few routers are bound, and the identity has another. All hosted services share that list. */
+    private CompletionStage<Boolean> mayHaveMoreRouters(Duration age) {
+        List<String> present = routers();
+        if (present.size() >= bindOptions.maxRouters() || keeper.refusal().isPresent()) {
+            return CompletableFuture.completedStage(false);
+        }
+        return catalog.edgeRoutersYoungerThan(age)
+                .handle((listed, failure) -> failure != null
+                        || listed.stream()
+                                .anyMatch(router -> router.address().isPresent() && !present.contains(router.name())));
     }
 
     /**

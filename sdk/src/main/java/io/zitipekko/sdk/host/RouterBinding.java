@@ -65,7 +65,7 @@ final class RouterBinding implements MessageSink {
         }
         options.instance().ifPresent(instance -> headers.string(EdgeHeader.TERMINATOR_IDENTITY, instance));
         Message bind = Message.of(EdgeContentType.BIND, headers.build(), session.token());
-        channel.request(bind, BIND_TIMEOUT).whenComplete((reply, failure) -> {
+        channel.bind(bind, BIND_TIMEOUT).whenComplete((reply, failure) -> {
             if (failure != null) {
                 end(new ZitiException(
                         what() + " failed: " + ZitiException.unwrapped(failure).getMessage(), failure));

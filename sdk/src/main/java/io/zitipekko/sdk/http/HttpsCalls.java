@@ -101,7 +101,7 @@ public final class HttpsCalls {
         this.largestAnswer = largestAnswer;
         OkHttpClient.Builder builder = new OkHttpClient.Builder()
                 .dispatcher(dispatcher)
-                .connectionPool(new ConnectionPool(5, KEPT.toSeconds(), TimeUnit.SECONDS))
+                .connectionPool(new ConnectionPool(MOST_AT_ONCE, KEPT.toSeconds(), TimeUnit.SECONDS))
                 .socketFactory(new PromptSockets())
                 .sslSocketFactory(new NamedHostSockets(tls.getSocketFactory()), new TrustOfTheContext())
                 // The JDK checks the name during the handshake, see NamedHostSockets.

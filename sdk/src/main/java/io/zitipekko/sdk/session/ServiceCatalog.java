@@ -10,8 +10,10 @@ import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import io.zitipekko.sdk.auth.ServiceDetail;
+import io.zitipekko.sdk.edge.Turns;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,6 +44,8 @@ public final class ServiceCatalog {
     /** Number of ids in one filter, so that the URL stays short. */
     private static final int IDS_TOGETHER = 50;
 
+    private static final int BIND_SESSIONS_AT_ONCE = 16;
+
     private record SessionKey(String serviceId, ServiceSession.Type type) {}
 
     private final ControllerClient client;
@@ -52,7 +57,12 @@ public final class ServiceCatalog {
             new ConcurrentHashMap<>();
     private final RouterLists latestRouters = new RouterLists(this::listedRouters, System::nanoTime);
 
-    private final Consumer<List<EdgeRouterDetail>> onRouters;
+    private final IdentityRouters identityRouters;
+    private final Turns bindSessions = new Turns(BIND_SESSIONS_AT_ONCE);
+    /** Number of streams that keep the remembered services up to date. */
+    private final AtomicInteger followers = new AtomicInteger();
+
+    private volatile boolean guessing = true;
 
     public ServiceCatalog(ControllerClient client, SessionRefresher keeper) {
         this(client, keeper, routers -> {});
@@ -61,7 +71,14 @@ public final class ServiceCatalog {
     /** @param onRouters gets each list of the identity's edge routers */
     public ServiceCatalog(
             ControllerClient client, SessionRefresher keeper, Consumer<List<EdgeRouterDetail>> onRouters) {
-        this.onRouters = onRouters;
+        this.identityRouters = new IdentityRouters(
+                () -> keeper.authenticated(session -> client.list("/current-identity/edge-routers", session.token()))
+                        .thenApply(items -> {
+                            List<EdgeRouterDetail> listed =
+                                    items.stream().map(ApiAnswers::edgeRouter).toList();
+                            onRouters.accept(listed);
+                            return listed;
+                        }));
         this.client = client;
         this.keeper = keeper;
         this.names = new ServiceNames(filter -> keeper.authenticated(session -> client.get(
@@ -116,6 +133,23 @@ public final class ServiceCatalog {
                 .thenApply(data -> data.path("lastChangeAt").asText());
     }
 
+    /**
+     * Says that a stream passes each change to {@link #remember} and {@link #forget(String)} from now on.
+     *
+     * @return call it once, when the stream has ended
+     */
+    public Runnable followed() {
+        followers.incrementAndGet();
+        return followers::decrementAndGet;
+    }
+
+    /** Forgets a service that may have changed unnoticed. */
+    public void forgetUnlessFollowed(String name) {
+        if (followers.get() == 0) {
+            forget(name);
+        }
+    }
+
     /** Remembers a service that a controller has just listed, so that its first use needs no request. */
     public void remember(ServiceDetail service) {
         if (services.size() < MOST - 1 || services.containsKey(service.name())) {
@@ -132,9 +166,22 @@ public final class ServiceCatalog {
      * Like {@link #service}, but remembers the service, and fails when there is none. The failure lists similar names.
      */
     public CompletionStage<ServiceDetail> knownService(String name) {
-        return remembered(services, name, () -> service(name)
+        return remembered(services, name, () -> found(name));
+    }
+
+    /** Like {@link #knownService}, but asks a controller. A remembered service may have configs of other types. */
+    public CompletionStage<ServiceDetail> currentService(String name) {
+        forget(name);
+        return found(name).thenApply(service -> {
+            remember(service);
+            return service;
+        });
+    }
+
+    private CompletionStage<ServiceDetail> found(String name) {
+        return service(name)
                 .thenCompose(
-                        found -> found.isPresent() ? CompletableFuture.completedStage(found.get()) : missing(name)));
+                        found -> found.isPresent() ? CompletableFuture.completedStage(found.get()) : missing(name));
     }
 
     private CompletionStage<ServiceDetail> missing(String name) {
@@ -157,7 +204,12 @@ public final class ServiceCatalog {
 
     /** The service session for dialing or binding a service; remembered. */
     public CompletionStage<ServiceSession> session(ServiceDetail service, ServiceSession.Type type) {
-        return remembered(sessions, new SessionKey(service.id(), type), () -> create(service, type))
+        return remembered(
+                        sessions,
+                        new SessionKey(service.id(), type),
+                        () -> type == ServiceSession.Type.BIND
+                                ? bindSessions.take(() -> create(service, type))
+                                : create(service, type))
                 .thenCompose(this::withTokenInForce);
     }
 
@@ -224,13 +276,27 @@ public final class ServiceCatalog {
 
     /** All edge routers that this identity may use. */
     public CompletionStage<List<EdgeRouterDetail>> edgeRouters() {
-        return keeper.authenticated(session -> client.list("/current-identity/edge-routers", session.token()))
-                .thenApply(items -> {
-                    List<EdgeRouterDetail> listed =
-                            items.stream().map(ApiAnswers::edgeRouter).toList();
-                    onRouters.accept(listed);
-                    return listed;
-                });
+        return edgeRoutersYoungerThan(Duration.ZERO);
+    }
+
+    /** Like {@link #edgeRouters()}, but shares a request of at most this age. */
+    public CompletionStage<List<EdgeRouterDetail>> edgeRoutersYoungerThan(Duration age) {
+        return identityRouters.youngerThan(age);
+    }
+
+    /**
+     * The routers to try for a service without a request: those of the identity, because most services allow all routers.
+     * Empty if the service's own list is known, or if nothing keeps the identity's list up to date.
+     */
+    public List<EdgeRouterDetail> likelyRouters(ServiceDetail service) {
+        return !guessing || followers.get() == 0 || routers.containsKey(service.id())
+                ? List.of()
+                : identityRouters.last();
+    }
+
+    /** A service did not allow one of {@link #likelyRouters}. Routers log each refusal, so this ends the guessing. */
+    public void guessedWrongly() {
+        guessing = false;
     }
 
     /**
@@ -274,8 +340,8 @@ public final class ServiceCatalog {
     public void forgetSessions(String name) {
         CompletionStage<ServiceDetail> known = services.get(name);
         if (known != null) {
-            known.thenAccept(
-                    service -> sessions.keySet().removeIf(key -> key.serviceId().equals(service.id())));
+            known.thenAccept(service -> Stream.of(ServiceSession.Type.values())
+                    .forEach(type -> sessions.remove(new SessionKey(service.id(), type))));
         }
     }
 

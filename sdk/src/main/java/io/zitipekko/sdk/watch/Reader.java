@@ -7,13 +7,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The hints that one stream has not handled yet. They merge, so a slow stream needs no queue. Thread-safe. */
 final class Reader {
+    private final CompletableFuture<Void> end = new CompletableFuture<>();
+
     // Guarded by this.
     private @Nullable Hint pending;
     private @Nullable CompletableFuture<Optional<Hint>> waiting;
-    private boolean ended;
 
     /** All hints since the last call, as soon as there is one. Empty after {@link #end}. */
     synchronized CompletionStage<Optional<Hint>> next() {
+        boolean ended = end.isDone();
         if (ended || pending != null) {
             Optional<Hint> taken = ended ? Optional.empty() : Optional.ofNullable(pending);
             pending = null;
@@ -37,10 +39,15 @@ final class Reader {
         }
     }
 
+    void whenEnded(Runnable task) {
+        CompletionStage<Void> stage = end;
+        stage.thenRun(task);
+    }
+
     void end() {
+        end.complete(null);
         CompletableFuture<Optional<Hint>> told;
         synchronized (this) {
-            ended = true;
             told = waiting;
             waiting = null;
         }

@@ -62,9 +62,10 @@ public final class Watches {
     /** See {@link io.zitipekko.sdk.ZitiContext#serviceChanges}. */
     public Source<ServiceChanges, NotUsed> services(Collection<String> configTypes) {
         List<String> types = List.copyOf(configTypes);
-        return following(
-                "services",
-                reader -> new ServiceList(catalog, types, late -> after(A_MOMENT, () -> reader.add(late)))::update);
+        return following("services", reader -> {
+            reader.whenEnded(catalog.followed());
+            return new ServiceList(catalog, types, late -> after(A_MOMENT, () -> reader.add(late)))::update;
+        });
     }
 
     /** Emits the identity at once and after each change. */
