@@ -114,7 +114,7 @@ record RouteSteps(
         Step step = all ? PATH.failed(text) : PATH.unknown(text + ", so the dial fails if the client connects there");
         List<LinkStatus> links = fabric.links();
         for (LinkStatus link : links) {
-            if (link.down() && (joins(link, from, to))) {
+            if (link.down() && joins(link, from, to)) {
                 return step.fix(
                         "Their link was taken down. Bring it up:",
                         Fixes.line("fabric", "update", "link", link.id().value(), "--down=false"));
