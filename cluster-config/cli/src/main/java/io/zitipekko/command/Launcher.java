@@ -18,4 +18,9 @@ public final class Launcher {
     public static Optional<String> packaged() {
         return Optional.ofNullable(System.getProperty(SCRIPT));
     }
+
+    /** Quotes a word of such a command for a shell. */
+    public static String quoted(String word) {
+        return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
 }

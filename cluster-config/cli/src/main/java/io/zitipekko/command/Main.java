@@ -20,7 +20,10 @@ import io.zitipekko.command.pki.PkiCommand;
 import io.zitipekko.command.quickstart.QuickstartCommand;
 import io.zitipekko.command.run.ControllerCommand;
 import io.zitipekko.command.run.RouterCommand;
+import io.zitipekko.command.server.InviteCommand;
+import io.zitipekko.command.server.ServerCommand;
 import io.zitipekko.command.tunnel.TunnelCommand;
+import io.zitipekko.command.up.UpCommand;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.version.ProductVersion;
@@ -42,6 +45,9 @@ import picocli.CommandLine.Command;
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({
     QuickstartCommand.class,
+    ServerCommand.class,
+    InviteCommand.class,
+    UpCommand.class,
     ControllerCommand.class,
     RouterCommand.class,
     PkiCommand.class,

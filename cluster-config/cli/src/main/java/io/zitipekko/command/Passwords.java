@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Asks for passwords, so that users need not write them on the command line, where other users of the machine could see them. */
@@ -64,5 +65,16 @@ public final class Passwords {
             throw new CommandFailure(otherwise);
         }
         return answer;
+    }
+
+    /** A new password, without characters that look alike. */
+    public static String random() {
+        String letters = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
+        SecureRandom random = new SecureRandom();
+        StringBuilder password = new StringBuilder();
+        for (int i = 0; i < 16; i++) {
+            password.append(letters.charAt(random.nextInt(letters.length())));
+        }
+        return password.toString();
     }
 }

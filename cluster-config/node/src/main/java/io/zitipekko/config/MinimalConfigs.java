@@ -2,8 +2,10 @@ package io.zitipekko.config;
 
 import io.zitipekko.transport.address.TransportAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Creates the smallest working node files. Each node needs one port, because ALPN separates the protocols. Paths are
@@ -29,6 +31,16 @@ public final class MinimalConfigs {
      */
     public static String controller(
             Path pki, String name, TransportAddress address, Optional<TransportAddress> others) {
+        return controller(
+                pki,
+                name,
+                Path.of(name + "-data"),
+                address,
+                others.map(to -> member(to, List.of())).orElse(""));
+    }
+
+    /** @param member the result of {@link #member}; empty for a standalone controller */
+    public static String controller(Path pki, String name, Path dataDir, TransportAddress address, String member) {
         return String.format(
                 Locale.ROOT,
                 """
@@ -65,7 +77,7 @@ public final class MinimalConfigs {
                       # - binding: metrics
                       #   options: {scrapeCert: prometheus.pem}
                 """,
-                quoted(name + "-data"),
+                quoted(dataDir.toString()),
                 quoted(pki.resolve("intermediate-ca/certs/" + name + ".chain.pem")
                         .toString()),
                 quoted(pki.resolve("intermediate-ca/keys/" + name + ".key").toString()),
@@ -75,9 +87,19 @@ public final class MinimalConfigs {
                 quoted(pki.resolve("intermediate-ca/certs/intermediate-ca.chain.pem")
                         .toString()),
                 quoted(pki.resolve("intermediate-ca/keys/intermediate-ca.key").toString()),
-                others.map(to -> "  pekko: {host: " + quoted(to.host()) + ", port: " + to.port() + "}\n")
-                        .orElse(""),
+                member.isEmpty() ? "" : "  " + member + "\n",
                 value(address));
+    }
+
+    /**
+     * The line in the section {@code cluster} that makes a controller one of several.
+     *
+     * @param own its address for the other controllers
+     * @param peers control addresses of the controllers that it asks to add it
+     */
+    public static String member(TransportAddress own, List<TransportAddress> peers) {
+        return "pekko: {host: " + quoted(own.host()) + ", port: " + own.port()
+                + (peers.isEmpty() ? "" : ", peers: " + list(peers)) + "}";
     }
 
     /**
@@ -148,7 +170,43 @@ public final class MinimalConfigs {
                                 controller.hostAndPort(),
                                 quoted(name + "/endpoints.yml"))
                 + (roles.acceptsLinks() ? links : "")
-                + (listeners.isEmpty() ? csr : "listeners:\n" + listeners + "edge:\n" + csr.indent(2));
+                + (listeners.isEmpty() ? "" : "listeners:\n" + listeners)
+                + (roles.acceptsSdks() ? "edge:\n" + csr.indent(2) : csr);
+    }
+
+    /**
+     * The file of a router that nobody can connect to, such as one behind NAT. It has no listener, so it advertises no
+     * address, and nobody checks the name in its server certificate.
+     */
+    public static String dialOnlyRouter(String name, TransportAddress controller, boolean hosts) {
+        return router(
+                name,
+                TransportAddress.tls("localhost", 0),
+                controller,
+                new RouterRoles(false, false, hosts ? "host" : "", ""));
+    }
+
+    /** The warning for a router that advertises a loopback address to controllers on other machines. */
+    public static Optional<String> unreachable(TransportAddress advertised, List<TransportAddress> controllers) {
+        if (!isLoopback(advertised)
+                || controllers.isEmpty()
+                || controllers.stream().anyMatch(MinimalConfigs::isLoopback)) {
+            return Optional.empty();
+        }
+        return Optional.of("this router advertises " + advertised.hostAndPort() + " to a remote controller, so clients"
+                + " and routers on other machines would dial themselves: advertise a name that they can reach, or"
+                + " generate a config file without listeners with 'create config router NAME --dial-only'");
+    }
+
+    /** Whether the address means another machine on each machine. */
+    public static boolean isLoopback(TransportAddress address) {
+        return address.host().matches("(?i)localhost|127(\\.\\d+){3}|::1");
+    }
+
+    private static String list(List<TransportAddress> addresses) {
+        return addresses.stream()
+                .map(address -> quoted(address.toString()))
+                .collect(Collectors.joining(", ", "[", "]"));
     }
 
     /** The bind address. A node named localhost can be reached only from this machine, so it listens only here. */
@@ -166,7 +224,14 @@ public final class MinimalConfigs {
         return host.indexOf(':') >= 0 || host.matches("[0-9.]+");
     }
 
-    private static String quoted(String text) {
+    /** @throws ConfigException if a generated config file cannot name this folder */
+    public static void requireUsable(Path folder) {
+        if (folder.toString().indexOf('$') >= 0) {
+            throw new ConfigException(folder + ": in a config file '$' starts a variable: choose a folder without it");
+        }
+    }
+
+    static String quoted(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads a router's node file. Each error is a {@link ConfigException}; each key without effect is a warning. */
 public final class RouterConfigReader {
@@ -189,10 +190,25 @@ public final class RouterConfigReader {
                 .filter(address -> !address.type().equals("tls"))
                 .forEach(address -> warnings.add(file + ": link.listeners: advertise: " + address
                         + ": other routers cannot open links there (expected: an address that starts with tls:)"));
+        warnOfLoopback(settings);
         FixedLimits.checkRouter(root);
         LogConfig.check(root);
         root.ignore("profile", "trace", "plugins", "enableDebugOps");
         return settings;
+    }
+
+    private void warnOfLoopback(RouterSettings settings) {
+        Stream.concat(
+                        settings.link().listeners().stream().map(RouterSettings.LinkListener::advertise),
+                        settings.edge().stream()
+                                .flatMap(edge -> edge.listeners().stream())
+                                .map(RouterSettings.EdgeListener::advertise))
+                .flatMap(advertised ->
+                        MinimalConfigs.unreachable(
+                                advertised, settings.controllers().endpoints())
+                                .stream())
+                .findFirst()
+                .ifPresent(warning -> warnings.add(file + ": " + warning));
     }
 
     private static Optional<HttpProxy> proxy(Section s) {

@@ -64,7 +64,7 @@ final class YamlFile {
         }
     }
 
-    private static String text(Path file) {
+    static String text(Path file) {
         try {
             return SavedText.read(file, MAX_BYTES);
         } catch (NoSuchFileException e) {
@@ -125,14 +125,15 @@ final class YamlFile {
                     .map(v -> v == null ? "" : replaced(v, depth + 1))
                     .collect(Collectors.toList());
         }
-        if (value instanceof String s && s.indexOf('$') >= 0) {
-            Matcher m = VARIABLE.matcher(s);
-            return m.replaceAll(r -> {
-                String name = r.group(1) != null ? r.group(1) : r.group(2);
-                String found = environment.apply(name);
-                return Matcher.quoteReplacement(found != null ? found : TEMPORARY.getOrDefault(name, ""));
-            });
-        }
-        return value;
+        return value instanceof String text ? expanded(text, environment) : value;
+    }
+
+    /** Replaces the variables in a value. */
+    static String expanded(String value, Function<String, String> environment) {
+        return VARIABLE.matcher(value).replaceAll(r -> {
+            String name = r.group(1) != null ? r.group(1) : r.group(2);
+            String found = environment.apply(name);
+            return Matcher.quoteReplacement(found != null ? found : TEMPORARY.getOrDefault(name, ""));
+        });
     }
 }

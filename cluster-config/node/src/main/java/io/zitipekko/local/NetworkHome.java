@@ -3,16 +3,13 @@ package io.zitipekko.local;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
-import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,8 +31,8 @@ import java.util.stream.Stream;
 public record NetworkHome(Path folder, int portBase, int routers, int advertisedBase, int controllers, String address) {
     static final String TRUST_DOMAIN = "quickstart";
     static final String CONTROLLER = controllerName(0);
-    private static final String ROOT = "root-ca";
-    private static final String INTERMEDIATE = "intermediate-ca";
+    private static final String ROOT = NetworkPki.ROOT;
+    private static final String INTERMEDIATE = NetworkPki.INTERMEDIATE;
     /** Fits into node files as it is. */
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9_.:-]+");
 
@@ -127,23 +124,10 @@ public record NetworkHome(Path folder, int portBase, int routers, int advertised
     /** Creates missing certificates and writes the node files. */
     public void prepare() {
         PkiFolder pki = new PkiFolder(folder.resolve("pki"));
-        if (!pki.hasAuthority(ROOT)) {
-            pki.createRoot(ROOT, TRUST_DOMAIN);
-        }
-        if (!pki.hasAuthority(INTERMEDIATE)) {
-            pki.createIntermediate(ROOT, INTERMEDIATE, TRUST_DOMAIN);
-        }
+        NetworkPki certificates = new NetworkPki(pki, TRUST_DOMAIN);
+        certificates.createAuthorities();
         for (int i = 0; i < controllers; i++) {
-            String name = controllerName(i);
-            if (!Files.exists(pki.chainFile(INTERMEDIATE, name))) {
-                pki.createNode(
-                        INTERMEDIATE,
-                        name,
-                        name,
-                        names(LOCALHOST),
-                        addresses(LOOPBACK, "::1"),
-                        Optional.of(SpiffeId.controller(TRUST_DOMAIN, name)));
-            }
+            certificates.createController(controllerName(i), address);
             PkiFolder.write(controllerFile(i), controllerYaml(pki, i), "rw-r--r--");
         }
         for (int i = 0; i < routers; i++) {
@@ -229,24 +213,6 @@ public record NetworkHome(Path folder, int portBase, int routers, int advertised
 
     private boolean open() {
         return !address.equals(LOCALHOST);
-    }
-
-    private boolean isName() {
-        return CertificateNames.literalAddress(address) == null;
-    }
-
-    /** The host names for a certificate. */
-    private List<String> names(String... own) {
-        return Stream.concat(Stream.of(own), Stream.of(address).filter(a -> isName()))
-                .distinct()
-                .toList();
-    }
-
-    /** The IP addresses for a certificate. */
-    private List<String> addresses(String... own) {
-        return Stream.concat(Stream.of(own), Stream.of(address).filter(a -> !isName()))
-                .distinct()
-                .toList();
     }
 
     /** The address at which a node listens. */
@@ -400,8 +366,10 @@ public record NetworkHome(Path folder, int portBase, int routers, int advertised
                 advertised(routerPort(i)),
                 listening(routerPort(i)),
                 told(routerPort(i)),
-                String.join(", ", names(LOCALHOST)),
-                addresses(LOOPBACK).stream().map(ip -> '"' + ip + '"').collect(Collectors.joining(", ")));
+                String.join(", ", NetworkPki.names(LOCALHOST, address)),
+                NetworkPki.addresses(LOOPBACK, address).stream()
+                        .map(ip -> '"' + ip + '"')
+                        .collect(Collectors.joining(", ")));
     }
 
     private static String quoted(Path path) {

@@ -12,6 +12,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -130,8 +131,15 @@ public final class CreateFileCommand {
         @Option(
                 names = "--address",
                 paramLabel = "HOST:PORT",
-                description = "Address to advertise to SDKs and other routers (default: ${DEFAULT-VALUE}).")
-        String address = "localhost:3022";
+                description = "Address to advertise to SDKs and other routers (default: localhost:3022).")
+        String address = "";
+
+        @Option(
+                names = "--dial-only",
+                description =
+                        "Open no port and advertise no address, for a router behind NAT. It links to other routers,"
+                                + " and can host services.")
+        boolean dialOnly;
 
         @Option(
                 names = "--controller",
@@ -153,8 +161,18 @@ public final class CreateFileCommand {
             if (name.isEmpty()) {
                 throw new CommandLine.ParameterException(spec.commandLine(), "a router needs a NAME");
             }
-            output.write(MinimalConfigs.router(
-                    name, address("--address", address), address("--controller", controller), tunneler));
+            TransportAddress ctrl = address("--controller", controller);
+            if (dialOnly) {
+                if (!address.isEmpty()) {
+                    throw new CommandFailure("a --dial-only router has no --address: leave out one of them");
+                }
+                output.write(MinimalConfigs.dialOnlyRouter(name, ctrl, tunneler));
+                return;
+            }
+            TransportAddress own = address("--address", address.isEmpty() ? "localhost:3022" : address);
+            MinimalConfigs.unreachable(own, List.of(ctrl))
+                    .ifPresent(warning -> System.err.println("warning: " + warning));
+            output.write(MinimalConfigs.router(name, own, ctrl, tunneler));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.command.quickstart;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Launcher;
+import io.zitipekko.command.Passwords;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.Foreground;
@@ -22,7 +23,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -272,7 +272,7 @@ public final class QuickstartCommand implements Callable<Integer> {
     private void setUp(LocalNetwork network, NetworkNodes nodes, Executor besides) {
         NetworkHome files = network.home();
         if (password.isEmpty()) {
-            password = randomPassword();
+            password = Passwords.random();
         }
         // Check this before creating files that would disturb the next attempt.
         ControllerInit.check(user, password, ControllerInit.DEFAULT_NAME);
@@ -404,15 +404,16 @@ public final class QuickstartCommand implements Callable<Integer> {
         out.println();
         String program = Launcher.typed();
         out.println("Next steps, in another terminal:");
-        out.println("  log in:           " + program + " edge login " + files.apiAddress() + " -u " + quoted(user)
-                + " -p " + quoted(password) + " --ca "
-                + quoted(files.authorities().toString()));
+        out.println(
+                "  log in:           " + program + " edge login " + files.apiAddress() + " -u " + Launcher.quoted(user)
+                        + " -p " + Launcher.quoted(password) + " --ca "
+                        + Launcher.quoted(files.authorities().toString()));
         out.println("  list services:    " + program + " edge list services");
         if (files.hasConsole()) {
             out.println("  open the console: https://" + files.apiAddress() + "/zac/");
         }
         out.println("  use the service:  " + program + " proxy " + SERVICE + ":9090 -i "
-                + quoted(files.identityFile(CLIENT).toString()));
+                + Launcher.quoted(files.identityFile(CLIENT).toString()));
         out.println("                    echo hello | nc -w 3 localhost 9090");
         out.println("  stop:             Ctrl-C here; to restart with the same data: " + sameAgain(files));
     }
@@ -420,7 +421,8 @@ public final class QuickstartCommand implements Callable<Integer> {
     /** The command that starts this network again. The nodes' files name the ports, so the next start needs the same. */
     static String sameAgain(NetworkHome files) {
         QuickstartCommand usual = new QuickstartCommand();
-        return Launcher.typed() + " quickstart --home " + quoted(files.folder().toString())
+        return Launcher.typed() + " quickstart --home "
+                + Launcher.quoted(files.folder().toString())
                 + option("--port-base", files.portBase(), usual.portBase)
                 + option("--controllers", files.controllers(), usual.controllers)
                 + option("--routers", files.routers(), usual.routers)
@@ -443,11 +445,6 @@ public final class QuickstartCommand implements Callable<Integer> {
         }
     }
 
-    /** Quotes a word for a shell. */
-    private static String quoted(String word) {
-        return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-    }
-
     private static void stop(NetworkNodes nodes, ActorSystem<?> applications) {
         applications.terminate();
         // Stop the host before its routers. Otherwise it would report that it lost them.
@@ -457,15 +454,5 @@ public final class QuickstartCommand implements Callable<Integer> {
 
     private void say(String what, String how) {
         out.printf(Locale.ROOT, "%4d  %-14s %s (%.1f s)%n", ++step, what, how, (System.nanoTime() - began) / 1e9);
-    }
-
-    private static String randomPassword() {
-        String letters = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
-        SecureRandom random = new SecureRandom();
-        StringBuilder s = new StringBuilder();
-        for (int i = 0; i < 16; i++) {
-            s.append(letters.charAt(random.nextInt(letters.length())));
-        }
-        return s.toString();
     }
 }

@@ -27,7 +27,7 @@ import org.apache.pekko.util.ByteString;
  * Hosts an echo service with one identity, dials it with another, and verifies that the returned data equals the sent
  * data. Blocks.
  */
-final class VerifiedExchange {
+public final class VerifiedExchange {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int CHUNK = 32 * 1024;
 
@@ -39,14 +39,15 @@ final class VerifiedExchange {
      * @param seconds time from the first sent byte to the last returned one
      * @param sha256 hash of the sent data, which was compared with the hash of the returned data
      */
-    record Result(OutgoingConnection connection, long bytes, double seconds, String sha256) {}
+    public record Result(OutgoingConnection connection, long bytes, double seconds, String sha256) {}
 
     /**
      * Hosts the service as an echo until the system ends.
      *
      * @param patience time for further attempts: a router that has just started may not know the service yet
      */
-    static ServiceBinding host(ActorSystem<?> system, ZitiIdentityFile identity, String service, Duration patience) {
+    public static ServiceBinding host(
+            ActorSystem<?> system, ZitiIdentityFile identity, String service, Duration patience) {
         long deadline = System.nanoTime() + patience.toNanos();
         while (true) {
             try {
@@ -82,7 +83,7 @@ final class VerifiedExchange {
     }
 
     /** Dials the service and exchanges {@code bytes} random bytes. */
-    static Result exchange(ActorSystem<?> system, ZitiIdentityFile identity, String service, long bytes) {
+    public static Result exchange(ActorSystem<?> system, ZitiIdentityFile identity, String service, long bytes) {
         ZitiContext ziti = await(ZitiContext.connect(system, identity));
         MessageDigest sent = sha256();
         Random random = new Random();

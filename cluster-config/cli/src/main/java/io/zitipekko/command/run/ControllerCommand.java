@@ -11,9 +11,9 @@ import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.node.controller.ControllerImport;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.node.controller.ControllerNode;
+import io.zitipekko.node.controller.NetworkRestore;
 import io.zitipekko.node.controller.PasswordReset;
 import io.zitipekko.node.controller.StoreComparison;
-import io.zitipekko.node.controller.StoreCopy;
 import io.zitipekko.node.openziti.ModelImport;
 import io.zitipekko.transport.text.ProgramName;
 import java.io.Console;
@@ -21,12 +21,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,14 +31,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code controller run|backup|import FILE}, {@code controller compare BACKUP FOLDER} and {@code controller edge init|reset-password FILE}. */
+/** {@code controller run|backup|restore|import FILE}, {@code controller compare BACKUP FOLDER} and {@code controller edge init|reset-password FILE}. */
 @Command(
         name = "controller",
-        description = "Run, initialize, import or back up a controller.",
+        description = "Run, initialize, import, back up or restore a controller.",
         subcommands = {
             ControllerCommand.Run.class,
             ControllerCommand.Import.class,
-            ControllerCommand.Backup.class,
+            BackupCommands.Backup.class,
+            BackupCommands.Restore.class,
             ControllerCommand.Compare.class,
             ControllerCommand.Edge.class
         })
@@ -64,51 +61,11 @@ public final class ControllerCommand {
 
         @Override
         public Integer call() {
-            // The hooks of earlier starts last as long as the process, so they must not hold their controllers.
-            AtomicReference<Supplier<CompletionStage<?>>> stop = new AtomicReference<>();
-            while (true) {
-                ControllerConfig config = ControllerConfigReader.read(file);
-                config.warnings().forEach(LOG::warn);
-                accepted.apply(LOG::warn);
-                try {
-                    ControllerNode node = start(config);
-                    CompletableFuture<String> newStart = node.newStart().toCompletableFuture();
-                    CompletableFuture<?> stuck = node.stuck().toCompletableFuture();
-                    stop.set(node::stop);
-                    int code = Foreground.untilStopped(
-                            () -> Objects.requireNonNull(stop.get()).get(),
-                            CompletableFuture.anyOf(
-                                    newStart, stuck, node.ended().toCompletableFuture()));
-                    if (stuck.isDone()) {
-                        return ServiceManager.START_AGAIN;
-                    }
-                    if (code != 0 && ControllerNode.wasRemoved(config)) {
-                        return ServiceManager.STAY_STOPPED;
-                    }
-                    if (!newStart.isDone()) {
-                        return code;
-                    }
-                    LOG.warn("restarting this controller: {}", newStart.join());
-                    if (!Foreground.hasStopped(node.stop()) || ServiceManager.startsAgain()) {
-                        return ServiceManager.START_AGAIN;
-                    }
-                } catch (CommandFailure e) {
-                    if (ControllerNode.wasRemoved(config)) {
-                        LOG.error("{}", e.getMessage());
-                        return ServiceManager.STAY_STOPPED;
-                    }
-                    throw e;
-                }
-            }
+            accepted.apply(LOG::warn);
+            return new ControllerRun(file, () -> CompletableFuture.completedFuture(null)).run(this::ready);
         }
 
-        private ControllerNode start(ControllerConfig config) {
-            ControllerNode node = Foreground.await(ControllerNode.start(config, Clock.systemUTC()));
-            LOG.info(
-                    "controller {} is ready: API at https://{}, routers at {}",
-                    config.settings().nodeId(),
-                    config.settings().edgeApi().hostAndPort(),
-                    config.settings().control().advertise());
+        private void ready(ControllerConfig config, ControllerNode node) {
             if (!node.hasAdministrator()) {
                 node.awaitAdministrator();
                 LOG.warn(
@@ -124,27 +81,7 @@ public final class ControllerCommand {
                                 ProgramName.typed(),
                                 file));
             }
-            return node;
-        }
-    }
-
-    @Command(
-            name = "backup",
-            description = "Back up a controller's data directory. Safe while the controller is running.")
-    static final class Backup implements Runnable {
-        @Parameters(index = "0", paramLabel = "CONFIG.yml", description = "Controller config file.")
-        Path file = Path.of("");
-
-        @Parameters(index = "1", paramLabel = "FOLDER", description = "New folder for the backup.")
-        Path folder = Path.of("");
-
-        @Override
-        public void run() {
-            Path data = ControllerConfigReader.read(file).dataDir();
-            StoreCopy.copy(data, folder);
-            System.out.println("backup written to " + folder
-                    + "; to restore it, stop the controller and put this folder in place of " + data
-                    + ". In an HA cluster, never restore a single member: add it again with an empty data directory");
+            ServiceManager.ready();
         }
     }
 
@@ -167,8 +104,11 @@ public final class ControllerCommand {
 
         @Override
         public void run() {
-            List<StoreComparison.Difference> differences =
-                    Progress.during("comparing", () -> StoreComparison.between(backup, folder));
+            List<StoreComparison.Difference> differences = Progress.during(
+                    "comparing",
+                    () -> NetworkRestore.withData(
+                            backup,
+                            older -> NetworkRestore.withData(folder, newer -> StoreComparison.between(older, newer))));
             Table table = new Table("SINCE THEN", "KIND", "ID", "NAME", "FIELDS");
             differences.forEach(
                     one -> table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));

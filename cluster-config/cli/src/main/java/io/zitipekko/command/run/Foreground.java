@@ -38,7 +38,7 @@ public final class Foreground {
     }
 
     /** Waits up to 30 s for the stop of a node. A disk that hangs can delay it without end. */
-    static boolean hasStopped(CompletionStage<?> stop) {
+    public static boolean hasStopped(CompletionStage<?> stop) {
         try {
             stop.toCompletableFuture().get(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
             return true;

@@ -1,24 +1,13 @@
 package io.zitipekko.command.run;
 
-import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.RouterConfig;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.router.RouterEnrollment;
-import io.zitipekko.node.router.RouterNode;
-import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.ProgramName;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,36 +86,8 @@ public final class RouterCommand {
                     LOG.info("router {} is enrolled", RouterEnrollment.enroll(config, TokenFile.read(jwt)));
                 }
             }
-            // The hooks of earlier starts last as long as the process, so they must not hold their routers.
-            AtomicReference<Supplier<CompletionStage<?>>> stop = new AtomicReference<>();
-            while (true) {
-                List<String> warnings = new ArrayList<>();
-                RouterSettings settings = RouterConfigReader.readForRun(file, warnings);
-                warnings.forEach(LOG::warn);
-                accepted.apply(LOG::warn);
-                RouterNode node = Foreground.await(RouterNode.start(settings, Clock.systemUTC()));
-                LogLine.info(LOG)
-                        .router(settings.id())
-                        .log(
-                                "router {} listens at {}",
-                                settings.id(),
-                                node.running().listeners().keySet());
-                CompletableFuture<?> restart = node.running().restart().toCompletableFuture();
-                stop.set(node::stop);
-                int code = Foreground.untilStopped(
-                        () -> Objects.requireNonNull(stop.get()).get(),
-                        CompletableFuture.anyOf(restart, node.ended().toCompletableFuture()));
-                if (node.isDecommissioned()) {
-                    return ServiceManager.startsAgain() ? ServiceManager.STAY_STOPPED : 0;
-                }
-                if (!restart.isDone()) {
-                    return code;
-                }
-                Foreground.await(node.stop());
-                if (ServiceManager.startsAgain()) {
-                    return ServiceManager.START_AGAIN;
-                }
-            }
+            accepted.apply(LOG::warn);
+            return new RouterRun(file).run((settings, node) -> ServiceManager.ready());
         }
     }
 }

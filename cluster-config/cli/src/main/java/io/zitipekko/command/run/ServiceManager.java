@@ -3,19 +3,27 @@ package io.zitipekko.command.run;
 import java.util.Map;
 
 /**
- * Tells whether something starts this process again after its end. Then a restart ends the process, so that a new
+ * Talks to the service manager, and tells whether something starts this process again after its end. Then a restart ends the process, so that a new
  * version takes effect. Otherwise the node starts again within the process.
  */
-final class ServiceManager {
+public final class ServiceManager {
     /** Exit code for a wanted restart. Service managers restart a process that fails, but not one that ends with 0. */
     static final int START_AGAIN = 75;
 
     /** Exit code of a node that nobody shall start again before an operator has done something. */
-    static final int STAY_STOPPED = 78;
+    public static final int STAY_STOPPED = 78;
 
     private static final String OWN_WORD = "ZITI_PEKKO_RESTART";
 
     private ServiceManager() {}
+
+    /** Tells systemd that a service of {@code Type=notify} has started. Does nothing elsewhere. */
+    public static void ready() {
+        String socket = System.getenv("NOTIFY_SOCKET");
+        if (socket != null && !socket.isEmpty()) {
+            NotifySocket.send(socket, "READY=1");
+        }
+    }
 
     static boolean startsAgain() {
         return startsAgain(System.getenv(), ProcessHandle.current().pid());

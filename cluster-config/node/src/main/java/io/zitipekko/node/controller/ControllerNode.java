@@ -277,6 +277,12 @@ public final class ControllerNode {
         return context().model().view().all(Identities.TYPE).stream().anyMatch(i -> i.admin());
     }
 
+    /** Creates the first administrator. Fails if there is one. */
+    public CompletionStage<Void> createAdministrator(String user, String password) {
+        ControllerInit.check(user, password, ControllerInit.DEFAULT_NAME);
+        return ControllerInit.createAdministrator(context(), user, password, ControllerInit.DEFAULT_NAME);
+    }
+
     /** Lets {@code controller edge init} create the first administrator while this controller runs. */
     public void awaitAdministrator() {
         administrator = new AdministratorRequest(dataDir).await(context());

@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,11 @@ public final class RouterEnrollment {
      * @throws NodeException with a single cause; the token stays valid unless the controller has accepted it
      */
     public static String enroll(RouterConfig file, String token) {
+        return enroll(file, token, Optional.empty());
+    }
+
+    /** @param url where to enroll instead of the token's issuer, which is then never contacted */
+    public static String enroll(RouterConfig file, String token, Optional<String> url) {
         SignedJWT jwt;
         JWTClaimsSet claims;
         try {
@@ -80,7 +86,9 @@ public final class RouterEnrollment {
         if (!issuer.startsWith("https://") || claims.getSubject() == null || claims.getJWTID() == null) {
             throw new NodeException("this token lacks its issuer, subject or id: request a new one");
         }
-        PinnedHttp http = controller(jwt, RootPins.ofClaim(claims.getClaim(RootPins.CLAIM)), issuer, file);
+        RootPins roots = RootPins.ofClaim(claims.getClaim(RootPins.CLAIM));
+        PinnedHttp http =
+                url.isPresent() ? verified(jwt, roots, url.get(), file) : controller(jwt, roots, issuer, file);
         HttpAnswer authorities = http.send("GET", "/edge/client/v1/.well-known/est/cacerts", "", "");
         if (authorities.status() != 200) {
             throw new NodeException(issuer + " did not send its CA bundle (status " + authorities.status() + ")");
@@ -233,8 +241,8 @@ public final class RouterEnrollment {
         }
     }
 
-    /** The name for a new router of a fleet. Empty if this machine does not know its own name. */
-    private static String hostName() {
+    /** The name for what a token for many machines creates. Empty if this machine does not know its own name. */
+    public static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
@@ -250,7 +258,8 @@ public final class RouterEnrollment {
         return text;
     }
 
-    private static List<TransportAddress> controllers(JWTClaimsSet claims) {
+    /** The control addresses in a token. */
+    public static List<TransportAddress> controllers(JWTClaimsSet claims) {
         List<String> addresses = new ArrayList<>();
         if (claims.getClaim("ctrls") instanceof List<?> several) {
             several.forEach(a -> addresses.add(String.valueOf(a)));

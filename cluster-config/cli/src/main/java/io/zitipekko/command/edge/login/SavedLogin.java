@@ -8,10 +8,13 @@ import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.login.ControllerSite;
 import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
+import io.zitipekko.sdk.login.LoginOptions;
+import io.zitipekko.sdk.login.SecondTokens;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import java.io.IOException;
@@ -19,6 +22,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * A login in one of the {@link LoginFiles}, which only its owner can read. Files of older releases have only the first three fields.
  *
  * @param url address of the controller, e.g. {@code https://localhost:1280}
- * @param token token of the session; a secret
+ * @param token token of the session; a secret. Empty if each command logs in with the certificate
  * @param caPem authorities that sign the controller's certificate
  * @param provider the OpenID provider that issued the token; null for a legacy API session
  * @param refreshToken gets the next token from that provider; a secret
@@ -88,6 +92,54 @@ public record SavedLogin(
                 keyFiles);
     }
 
+    /** A login that never expires, because each command opens its own session with this identity file. */
+    public static SavedLogin lasting(String url, Path identity, String caPem) {
+        return new SavedLogin(url, "", caPem, null, null, null, KeyFiles.of(identity, Path.of(""), Path.of("")));
+    }
+
+    /**
+     * Saves this {@link #lasting} login.
+     *
+     * @param always whether it also replaces a login that the user has chosen
+     * @return whether commands use it now
+     */
+    public boolean offer(boolean always) {
+        if (!always && Files.exists(file())) {
+            SavedLogin saved = load(name);
+            if (saved.equals(this)) {
+                return true;
+            }
+            boolean outdated = saved.token.isEmpty()
+                    && saved.keyFiles != null
+                    && (saved.keyFiles.equals(keyFiles) || Files.notExists(Path.of(saved.keyFiles.identity())));
+            if (!outdated) {
+                return false;
+            }
+        }
+        save();
+        return true;
+    }
+
+    private SavedLogin withNewSession(KeyFiles keys) {
+        LoginOptions options = LoginOptions.DEFAULTS;
+        Login login = new Login(
+                new Credentials.Certificate(keys.load(caPem)),
+                List.of(),
+                options,
+                new SecondTokens(options.tokens(), Clock.systemUTC()));
+        try {
+            return of(url, login.at(site(tls())).toCompletableFuture().join(), caPem, Optional.empty(), keys);
+        } catch (CompletionException e) {
+            Throwable cause = ZitiException.unwrapped(e);
+            throw new CommandFailure(
+                    cause instanceof IOException
+                            ? "cannot reach the controller at " + url + ": " + Explanation.of(cause)
+                                    + ": is the server running?"
+                            : "cannot log in with " + keys.identity() + ": " + Explanation.of(cause),
+                    e);
+        }
+    }
+
     Path file() {
         return LoginFiles.of(name);
     }
@@ -121,6 +173,9 @@ public record SavedLogin(
 
     /** Ends the session at the controller. */
     public void endSession() {
+        if (token.isEmpty()) {
+            return;
+        }
         SSLContext tls = tls();
         client(tls).endSession();
         if (provider != null && refreshToken != null) {
@@ -151,6 +206,9 @@ public record SavedLogin(
 
     /** This log-in, with a new access token if this one expires soon. */
     SavedLogin current() {
+        if (token.isEmpty() && keyFiles != null) {
+            return withNewSession(keyFiles);
+        }
         if (!needsRenewal()) {
             return this;
         }

@@ -1,0 +1,108 @@
+package io.zitipekko.command.run;
+
+import io.zitipekko.command.Launcher;
+import io.zitipekko.command.Progress;
+import io.zitipekko.config.ConfigException;
+import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.local.ServerHome;
+import io.zitipekko.node.controller.NetworkBackup;
+import io.zitipekko.node.controller.NetworkRestore;
+import io.zitipekko.node.controller.StoreCopy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code controller backup} and {@code controller restore}. */
+final class BackupCommands {
+    private BackupCommands() {}
+
+    @Command(
+            name = "backup",
+            description = "Write one archive that restores the network: data, PKI and config files. Safe while the"
+                    + " controller is running.")
+    static final class Backup implements Runnable {
+        @Parameters(
+                index = "0",
+                paramLabel = "CONFIG.yml|HOME",
+                description = "Controller config file, or the --home of 'server'.")
+        Path source = Path.of("");
+
+        @Parameters(
+                index = "1",
+                paramLabel = "BACKUP.zip",
+                description = "New archive. A name without .zip gives a folder with only the data directory.")
+        Path target = Path.of("");
+
+        @Override
+        public void run() {
+            Path file = Files.isDirectory(source) ? new ServerHome(source).controllerFile() : source;
+            if (NetworkRestore.isArchive(target)) {
+                archive(file);
+                return;
+            }
+            Path data = ControllerConfigReader.read(file).dataDir();
+            StoreCopy.copy(data, target);
+            System.out.println("backup written to " + target
+                    + "; to restore it, stop the controller and put this folder in place of " + data
+                    + ". In an HA cluster, never restore a single member: add it again with an empty data directory");
+            System.err.println("warning: this folder has only the data, which is useless without the PKI and the config"
+                    + " file: for one archive with all three, choose a name that ends in .zip");
+        }
+
+        private void archive(Path file) {
+            NetworkBackup backup = new NetworkBackup(file);
+            ServerHome home = new ServerHome(file.toAbsolutePath().resolveSibling(""));
+            if (home.exists()) {
+                home.otherFiles().forEach(backup::add);
+                if (Files.exists(home.routerFile())) {
+                    backup.addRouter(home.routerFile());
+                }
+            }
+            Progress progress = Progress.of("backing up");
+            try (progress) {
+                backup.writeTo(target);
+            }
+            backup.notes().forEach(note -> System.err.println("warning: " + note));
+            System.out.println("backup written to " + target
+                    + ". It holds the network's private keys: keep it secret, on another machine");
+            System.out.println("to restore it: " + command("controller restore", target) + " FOLDER");
+        }
+    }
+
+    @Command(
+            name = "restore",
+            description = "Restore a network from an archive of 'controller backup'. Overwrites nothing.")
+    static final class Restore implements Runnable {
+        @Parameters(index = "0", paramLabel = "BACKUP.zip", description = "The archive.")
+        Path archive = Path.of("");
+
+        @Parameters(
+                index = "1",
+                paramLabel = "FOLDER",
+                description = "New or empty folder. The config files will point at it.")
+        Path folder = Path.of("");
+
+        @Override
+        public void run() {
+            Path file = Progress.during("restoring", () -> NetworkRestore.restore(archive, folder));
+            System.out.println("restored to " + folder + ". Access that was revoked since the backup is valid again");
+            try {
+                if (ControllerConfigReader.read(file).cluster().host().isPresent()) {
+                    System.out.println(
+                            "this controller was in an HA cluster: stop all other members for good, then run: "
+                                    + command("ops cluster recover", file));
+                }
+            } catch (ConfigException e) {
+                System.err.println("warning: " + e.getMessage());
+            }
+            ServerHome home = new ServerHome(folder);
+            System.out.println("start it with: "
+                    + (home.exists() ? command("server --home", home.folder()) : command("controller run", file)));
+        }
+    }
+
+    private static String command(String words, Path argument) {
+        return Launcher.typed() + " " + words + " " + Launcher.quoted(argument.toString());
+    }
+}

@@ -1,0 +1,77 @@
+package io.zitipekko.command.run;
+
+import io.zitipekko.actors.router.RouterSettings;
+import io.zitipekko.config.RouterConfigReader;
+import io.zitipekko.node.router.RouterNode;
+import io.zitipekko.transport.logging.LogLine;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs an enrolled router in the foreground, and starts it again when an operator asks for that. */
+public final class RouterRun {
+    private static final Logger LOG = LoggerFactory.getLogger(RouterRun.class);
+
+    private final Path file;
+    /** The hooks of earlier starts last as long as the process, so they must not hold their routers. */
+    private volatile @Nullable RouterNode node;
+
+    public RouterRun(Path file) {
+        this.file = file;
+    }
+
+    /**
+     * Blocks until the process should end, and returns its exit code.
+     *
+     * @param ready is called after each start, when the listeners are open
+     */
+    public int run(BiConsumer<RouterSettings, RouterNode> ready) {
+        while (true) {
+            List<String> warnings = new ArrayList<>();
+            RouterSettings settings = RouterConfigReader.readForRun(file, warnings);
+            warnings.forEach(LOG::warn);
+            RouterNode started = Foreground.await(RouterNode.start(settings, Clock.systemUTC()));
+            node = started;
+            var listeners = started.running().listeners().keySet();
+            LogLine.info(LOG)
+                    .router(settings.id())
+                    .log(
+                            "router {} {}",
+                            settings.id(),
+                            listeners.isEmpty() ? "only dials out" : "listens at " + listeners);
+            ready.accept(settings, started);
+            CompletableFuture<?> restart = started.running().restart().toCompletableFuture();
+            int code = Foreground.untilStopped(
+                    this::stop, CompletableFuture.anyOf(restart, started.ended().toCompletableFuture()));
+            if (started.isDecommissioned()) {
+                return ServiceManager.startsAgain() ? ServiceManager.STAY_STOPPED : 0;
+            }
+            if (!restart.isDone()) {
+                return code;
+            }
+            Foreground.await(started.stop());
+            if (ServiceManager.startsAgain()) {
+                return ServiceManager.START_AGAIN;
+            }
+        }
+    }
+
+    /** Whether the router has ended because an operator decommissioned it. */
+    public boolean isDecommissioned() {
+        RouterNode last = node;
+        return last != null && last.isDecommissioned();
+    }
+
+    /** Stops the running router, if there is one. */
+    public CompletionStage<?> stop() {
+        RouterNode running = node;
+        return running == null ? CompletableFuture.completedFuture(null) : running.stop();
+    }
+}

@@ -1,0 +1,70 @@
+package io.zitipekko.command.server;
+
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Launcher;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.local.JoinFile;
+import io.zitipekko.local.ServerHome;
+import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.address.TransportAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code server grow}: prepares a server for further ones. */
+@Command(
+        name = "grow",
+        description = "Prepare this server for an HA cluster: give it a cluster port, and write the file with which"
+                + " other servers join.")
+final class GrowCommand implements Runnable {
+    @Option(names = "--home", paramLabel = "FOLDER", required = true, description = "This server's folder.")
+    Path home = Path.of("");
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "Join file to write (default: ${DEFAULT-VALUE}).")
+    Path output = Path.of("join.json");
+
+    @Option(
+            names = "--cluster-port",
+            paramLabel = "PORT",
+            description = "Port for the other controllers, if this server has none yet (default: ${DEFAULT-VALUE}).")
+    int clusterPort = ServerCommand.CLUSTER_PORT;
+
+    @Override
+    public void run() {
+        ServerHome files = new ServerHome(home);
+        if (!files.exists() || !Files.exists(files.administratorFile())) {
+            throw new CommandFailure(files.folder()
+                    + " has no network that this user can read: pass the --home of a server that has run");
+        }
+        if (Files.exists(output)) {
+            throw new CommandFailure(output + " already exists: use it, or choose another file with -o");
+        }
+        PkiFolder.requireWritable(output);
+        ControllerConfig config = ControllerConfigReader.read(files.controllerFile());
+        TransportAddress own = config.settings().control().advertise();
+        boolean standalone = config.cluster().host().isEmpty();
+        if (standalone) {
+            ServerCommand.requireFree(clusterPort, new HashSet<>(Set.of(own.port())), "--cluster-port");
+            files.openClusterPort(TransportAddress.tls(own.host(), clusterPort));
+        }
+        JoinFile.of(config.settings()).write(output);
+        System.out.println("join file written to " + output
+                + ". It gives full control of the network: copy it securely, then delete it");
+        System.out.println();
+        System.out.println("Next steps:");
+        if (standalone) {
+            System.out.println(
+                    "  open TCP port " + clusterPort + " to the other servers only, and restart this server");
+        }
+        System.out.println("  on each new server: ziti-pekko server --join "
+                + Launcher.quoted(String.valueOf(output.getFileName())) + " --address HOST --home FOLDER");
+        System.out.println("  end with three or five servers: two are less available than one");
+    }
+}

@@ -1,0 +1,237 @@
+package io.zitipekko.command.server;
+
+import static io.zitipekko.management.ManagementClient.quoted;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.type.Ephemeral;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Table;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.transport.text.GoDuration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Creates, lists and revokes enrollment tokens over the management API. A call that failed half-way can be repeated.
+ *
+ * @param note gets the side effects that the user should know of
+ */
+record Invitations(ManagementClient client, Consumer<String> note) {
+    private static final String IDENTITIES = "identities";
+    private static final String ROUTERS = "edge-routers";
+    private static final String ENROLLMENTS = "enrollments";
+    private static final String KEYS = "enrollment-keys";
+    private static final int PAGE = 500;
+
+    /** The token of a new identity, or a new token for an existing one. */
+    String identity(String name, Invitation wanted) {
+        Optional<JsonNode> found = named(IDENTITIES, name);
+        ObjectNode fields = roles(wanted);
+        wanted.ephemeral().ifPresent(timeout -> {
+            // The API replaces tags as a whole.
+            ObjectNode tags = fields.putObject("tags");
+            found.ifPresent(identity ->
+                    identity.path("tags").properties().forEach(tag -> tags.set(tag.getKey(), tag.getValue())));
+            tags.put(Ephemeral.TAG, GoDuration.text(timeout));
+        });
+        if (found.isEmpty()) {
+            fields.put("name", name).put("type", "Default").put("isAdmin", false);
+            return token(client.create(IDENTITIES, fields).path("id").asText(), wanted);
+        }
+        JsonNode identity = found.get();
+        String id = identity.path("id").asText();
+        if (identity.path("typeId").asText().equals("Router")) {
+            throw new CommandFailure("'" + name + "' is a router: add --router, or choose another name");
+        }
+        JsonNode authenticators = client.get(IDENTITIES + "/" + id + "/authenticators");
+        if (!authenticators.isEmpty() && !wanted.reEnroll()) {
+            throw enrolled("identity", name);
+        }
+        if (!fields.isEmpty()) {
+            client.patch(IDENTITIES, id, fields);
+        }
+        String token = token(id, wanted);
+        for (JsonNode authenticator : authenticators) {
+            if (authenticator.path("method").asText().equals("cert")) {
+                client.delete("authenticators", authenticator.path("id").asText());
+                note.accept("the certificate of '" + name + "' is revoked");
+            }
+        }
+        String roles =
+                wanted.roles().isEmpty() ? texts(identity.path("roleAttributes")) : String.join(",", wanted.roles());
+        note.accept("this token is for the existing "
+                + (identity.path("isAdmin").asBoolean() ? "administrator" : "identity")
+                + " '" + name + "', with " + (roles.isEmpty() ? "no roles" : "the roles " + roles)
+                + "; its earlier tokens no longer work");
+        return token;
+    }
+
+    private String token(String identity, Invitation wanted) {
+        for (JsonNode enrollment : pending("identity", identity)) {
+            if (enrollment.path("method").asText().equals("ott")) {
+                return refreshed(enrollment, wanted);
+            }
+        }
+        ObjectNode body =
+                object().put("method", "ott").put("identityId", identity).put("expiresAt", wanted.expiresAt());
+        return jwt(client.create(ENROLLMENTS, body));
+    }
+
+    /** The token of a new router that can also host services, or a new token for an existing router. */
+    String router(String name, Invitation wanted) {
+        Optional<JsonNode> found = named(ROUTERS, name);
+        String id;
+        if (found.isEmpty()) {
+            if (named(IDENTITIES, name).isPresent()) {
+                throw new CommandFailure("'" + name + "' is an identity: choose another name for the router");
+            }
+            id = client.create(ROUTERS, roles(wanted).put("name", name).put("isTunnelerEnabled", true))
+                    .path("id")
+                    .asText();
+        } else {
+            id = found.get().path("id").asText();
+            boolean enrolled = found.get().path("isVerified").asBoolean();
+            if (enrolled && !wanted.reEnroll()) {
+                throw enrolled("router", name);
+            }
+            if (!wanted.roles().isEmpty()) {
+                client.patch(ROUTERS, id, roles(wanted));
+            }
+            client.create(ROUTERS + "/" + id + "/re-enroll", object());
+            note.accept("this token is for the existing router '" + name + "'; its "
+                    + (enrolled ? "certificate is revoked" : "earlier tokens no longer work"));
+        }
+        return refreshed(pending("edgeRouter", id).path(0), wanted);
+    }
+
+    private static CommandFailure enrolled(String kind, String name) {
+        return new CommandFailure(
+                kind + " '" + name + "' is already enrolled: to revoke its certificate and get a new token,"
+                        + " add --re-enroll; for another machine, choose another name");
+    }
+
+    /** The token of a new enrollment key. */
+    String key(String name, int uses, Invitation wanted) {
+        if (named(KEYS, name).isPresent()) {
+            throw new CommandFailure(
+                    "the enrollment key '" + name + "' exists, and its token cannot be shown again: revoke it"
+                            + " with 'invite --revoke', or choose another name");
+        }
+        ObjectNode body = roles(wanted).put("name", name).put("maxUses", uses).put("expiresAt", wanted.expiresAt());
+        wanted.ephemeral().ifPresent(timeout -> body.put("ephemeralTimeout", GoDuration.text(timeout)));
+        return client.create(KEYS, body).path("jwt").asText();
+    }
+
+    /** Revokes the key and the unused tokens of this name. Identities and routers stay. */
+    void revoke(String name) {
+        Optional<JsonNode> key = named(KEYS, name);
+        key.ifPresent(found -> client.delete(KEYS, found.path("id").asText()));
+        List<JsonNode> enrollments = new ArrayList<>();
+        named(IDENTITIES, name)
+                .ifPresent(
+                        found -> pending("identity", found.path("id").asText()).forEach(enrollments::add));
+        named(ROUTERS, name)
+                .ifPresent(found ->
+                        pending("edgeRouter", found.path("id").asText()).forEach(enrollments::add));
+        if (key.isEmpty() && enrollments.isEmpty()) {
+            throw new CommandFailure(
+                    "'" + name + "' has no unused token and is no enrollment key: see 'invite --list'. To remove"
+                            + " an enrolled identity, use 'edge delete identity'");
+        }
+        enrollments.forEach(
+                enrollment -> client.delete(ENROLLMENTS, enrollment.path("id").asText()));
+    }
+
+    /** All keys and unused tokens. */
+    Table list() {
+        Table table = new Table("NAME", "KIND", "USES", "EXPIRES", "KEY ROLES", "EPHEMERAL");
+        each(
+                KEYS,
+                key -> table.add(
+                        key.path("name").asText(),
+                        "key",
+                        key.path("uses").asText() + " of " + key.path("maxUses").asText(),
+                        expiry(key),
+                        texts(key.path("roleAttributes")),
+                        key.path("ephemeralTimeout").asText("")));
+        each(ENROLLMENTS, enrollment -> {
+            String owner = enrollment.has("identity")
+                    ? "identity"
+                    : enrollment.has("edgeRouter") ? "edgeRouter" : "transitRouter";
+            table.add(
+                    enrollment.path(owner).path("name").asText(),
+                    owner.equals("identity") ? owner : "router",
+                    "0 of 1",
+                    expiry(enrollment),
+                    "",
+                    "");
+        });
+        return table;
+    }
+
+    private static String expiry(JsonNode token) {
+        Instant end = Instant.parse(token.path("expiresAt").asText());
+        return end.truncatedTo(ChronoUnit.SECONDS) + (end.isAfter(Instant.now()) ? "" : " (expired)");
+    }
+
+    private void each(String collection, Consumer<JsonNode> action) {
+        JsonNode page;
+        int skip = 0;
+        do {
+            page = client.list(collection, "true skip " + skip + " limit " + PAGE)
+                    .path("data");
+            page.forEach(action);
+            skip += PAGE;
+        } while (page.size() == PAGE);
+    }
+
+    private Optional<JsonNode> named(String collection, String name) {
+        return Optional.ofNullable(
+                client.list(collection, "name=" + quoted(name)).path("data").get(0));
+    }
+
+    private JsonNode pending(String owner, String id) {
+        return client.list(ENROLLMENTS, owner + "=" + quoted(id)).path("data");
+    }
+
+    private String refreshed(JsonNode enrollment, Invitation wanted) {
+        client.create(
+                ENROLLMENTS + "/" + enrollment.path("id").asText() + "/refresh",
+                object().put("expiresAt", wanted.expiresAt()));
+        return jwt(enrollment);
+    }
+
+    private String jwt(JsonNode enrollment) {
+        String jwt = client.get(ENROLLMENTS + "/" + enrollment.path("id").asText())
+                .path("jwt")
+                .asText();
+        if (jwt.isEmpty()) {
+            throw new CommandFailure("this login may not read the token: log in as an administrator");
+        }
+        return jwt;
+    }
+
+    private static ObjectNode roles(Invitation wanted) {
+        ObjectNode fields = object();
+        if (!wanted.roles().isEmpty()) {
+            wanted.roles().forEach(fields.putArray("roleAttributes")::add);
+        }
+        return fields;
+    }
+
+    private static String texts(JsonNode list) {
+        List<String> texts = new ArrayList<>();
+        list.forEach(text -> texts.add(text.asText()));
+        return String.join(",", texts);
+    }
+
+    private static ObjectNode object() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+}

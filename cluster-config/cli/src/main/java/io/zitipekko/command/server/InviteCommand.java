@@ -1,0 +1,163 @@
+package io.zitipekko.command.server;
+
+import io.zitipekko.actors.model.type.Ephemeral;
+import io.zitipekko.command.AddressOption;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.Launcher;
+import io.zitipekko.command.TableOutput;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.transport.text.GoDuration;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code invite}: prints the command with which a machine joins the network. Everything else goes to standard error. */
+@Command(
+        name = "invite",
+        description =
+                "Invite a machine, a user or a router. Prints the command to run there, with an enrollment token.")
+public final class InviteCommand implements Runnable {
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Name of the identity, the router or the key.")
+    String name = "";
+
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            split = ",",
+            description =
+                    "Role attribute, which policies match as #ROLE. Repeatable. Replaces the roles of an existing identity.")
+    List<String> roles = List.of();
+
+    @Option(
+            names = "--expires",
+            paramLabel = "DURATION",
+            description = "Lifetime of the token, such as 30m or 7d (default: ${DEFAULT-VALUE}).")
+    String expires = "1d";
+
+    @Option(
+            names = "--uses",
+            paramLabel = "N",
+            description =
+                    "Create an enrollment key for up to N machines. Each gets its own identity, NAME-HOST-SUFFIX.")
+    @Nullable
+    Integer uses;
+
+    @Option(names = "--ephemeral", description = "Delete each identity once it has stayed away for an hour.")
+    boolean ephemeral;
+
+    @Option(
+            names = "--ephemeral-timeout",
+            paramLabel = "DURATION",
+            description = "Like --ephemeral, with another time; at least 10m.")
+    String ephemeralTimeout = "";
+
+    @Option(names = "--router", description = "Invite a router. Without --address it only dials out, as behind NAT.")
+    boolean router;
+
+    @Option(
+            names = "--address",
+            paramLabel = "HOST[:PORT]",
+            description = "With --router: where clients and other routers reach it (default port: 3022).")
+    String address = "";
+
+    @Option(
+            names = "--re-enroll",
+            description = "Invite an enrolled identity or router again. Revokes its certificate at once.")
+    boolean reEnroll;
+
+    @Option(names = "--list", description = "List the enrollment keys and unused tokens.")
+    boolean list;
+
+    @Option(names = "--revoke", description = "Revoke the key or the unused token of NAME. Enrolled identities stay.")
+    boolean revoke;
+
+    @Mixin
+    TableOutput table = new TableOutput();
+
+    @Override
+    public void run() {
+        check();
+        if (list) {
+            table.print(invitations().list());
+        } else if (revoke) {
+            invitations().revoke(name);
+            System.out.println("revoked the token of " + TerminalText.line(name));
+        } else {
+            // The line is for another machine, where the program is installed.
+            System.out.println("ziti-pekko up " + arguments(wanted()));
+        }
+    }
+
+    private void check() {
+        boolean ofIdentities = uses != null || ephemeral || !ephemeralTimeout.isEmpty();
+        refuse(list && (revoke || !name.isEmpty()), "--list takes neither a name nor --revoke");
+        refuse(
+                (list || revoke) && (ofIdentities || reEnroll || !roles.isEmpty()),
+                "--list and --revoke create no token: leave out the other options");
+        refuse(name.isBlank() && !list && uses == null, "no name given: pass one, as in 'invite alice --role staff'");
+        refuse(
+                router && ofIdentities,
+                "--uses and --ephemeral are for identities: for many routers, see 'fabric create fleet'");
+        refuse(!router && !address.isEmpty(), "--address needs --router: identities open no port");
+        refuse(uses != null && reEnroll, "--re-enroll is for one identity: leave out --uses");
+        refuse(uses != null && uses < 1, "--uses " + uses + " (expected: 1 or more)");
+    }
+
+    private static void refuse(boolean wrong, String reason) {
+        if (wrong) {
+            throw new CommandFailure(reason);
+        }
+    }
+
+    private Invitation wanted() {
+        Duration lifetime = DurationOption.read("--expires", expires);
+        refuse(lifetime.toMinutes() < 1, "--expires " + expires + " (expected: 1m or more)");
+        Optional<Duration> timeout = ephemeralTimeout.isEmpty()
+                ? Optional.of(Duration.ofHours(1)).filter(hour -> ephemeral)
+                : Optional.of(DurationOption.read("--ephemeral-timeout", ephemeralTimeout));
+        refuse(
+                timeout.isPresent()
+                        && Ephemeral.parse(GoDuration.text(timeout.get())).isEmpty(),
+                "--ephemeral-timeout " + ephemeralTimeout + " (expected: " + Ephemeral.EXPECTED + ")");
+        List<String> attributes = roles.stream()
+                .map(role -> role.strip().replaceFirst("^#", ""))
+                .filter(role -> !role.isEmpty())
+                .toList();
+        return new Invitation(attributes, lifetime, reEnroll, timeout);
+    }
+
+    private String arguments(Invitation wanted) {
+        if (router) {
+            String option = address.isEmpty()
+                    ? ""
+                    : " --address "
+                            + Launcher.quoted(AddressOption.read(address, AddressOption.ROUTER_PORT)
+                                    .hostAndPort());
+            return invitations().router(name, wanted) + option;
+        }
+        if (uses == null) {
+            return invitations().identity(name, wanted);
+        }
+        String key = name.isBlank() ? "key-" + UUID.randomUUID().toString().substring(0, 4) : name;
+        String token = invitations().key(key, uses, wanted);
+        note("the enrollment key '" + key + "' is shown only now; to revoke it: " + Launcher.typed()
+                + " invite --revoke " + Launcher.quoted(key));
+        return token;
+    }
+
+    private static Invitations invitations() {
+        return new Invitations(SavedLogin.load().client(), InviteCommand::note);
+    }
+
+    private static void note(String text) {
+        System.err.println(TerminalText.line(text));
+    }
+}

@@ -1,0 +1,222 @@
+package io.zitipekko.command.server;
+
+import io.zitipekko.actors.router.RouterSettings;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.run.ControllerRun;
+import io.zitipekko.command.run.Foreground;
+import io.zitipekko.command.run.RouterRun;
+import io.zitipekko.command.run.ServiceManager;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.EndpointsFile;
+import io.zitipekko.config.RouterConfig;
+import io.zitipekko.config.RouterConfigReader;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.local.ServerHome;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.node.NodeException;
+import io.zitipekko.node.controller.ControllerNode;
+import io.zitipekko.node.controller.LocalAdministrator;
+import io.zitipekko.node.router.RouterEnrollment;
+import io.zitipekko.node.router.RouterNode;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The controller and the router of a {@link ServerHome}. Each runs on its own thread, as {@code controller run} and
+ * {@code router run} would, and the first to end ends the server. Each step of the setup first looks whether it is done, so a
+ * start finishes what an interrupted one has left.
+ */
+final class RunningServer {
+    static final String ADMINISTRATOR = "admin";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunningServer.class);
+    private static final Duration ROUTER_CONNECTS = Duration.ofSeconds(20);
+    private static final int MAX_PASSWORD_BYTES = 1024;
+
+    private record Controller(ControllerConfig config, ControllerNode node) {}
+
+    private record Router(RouterSettings settings, RouterNode node) {}
+
+    private final ServerHome home;
+    private final @Nullable Integer routerPort;
+    private final RouterRun router;
+    private final ControllerRun controller;
+    private final CompletableFuture<Integer> exit = new CompletableFuture<>();
+    /** The latest start. */
+    private volatile @Nullable Controller running;
+
+    /** @param routerPort the port that the user expects; null for any */
+    RunningServer(ServerHome home, @Nullable Integer routerPort) {
+        this.home = home;
+        this.routerPort = routerPort;
+        this.router = new RouterRun(home.routerFile());
+        this.controller = new ControllerRun(home.controllerFile(), router::stop);
+    }
+
+    /** Blocks until a node ends or this thread is interrupted. Returns the exit code. */
+    int run() throws IOException {
+        try {
+            if (start()) {
+                keepAdministrator();
+            }
+            return exit.get();
+        } catch (InterruptedException e) {
+            return 0;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new CommandFailure(Explanation.of(e), e);
+        } finally {
+            Foreground.hasStopped(router.stop());
+            Foreground.hasStopped(controller.stop());
+        }
+    }
+
+    /** Returns false if a node has ended meanwhile. */
+    private boolean start() throws IOException, InterruptedException, ExecutionException {
+        boolean first = !Files.exists(home.administratorFile());
+        CompletableFuture<Void> ready = new CompletableFuture<>();
+        inThread(
+                "controller",
+                () -> exit.complete(controller.run((config, node) -> {
+                    running = new Controller(config, node);
+                    ready.complete(null);
+                })));
+        if (!hasStarted(ready)) {
+            return false;
+        }
+        Controller started = Objects.requireNonNull(running);
+        if (!started.node().hasAdministrator()) {
+            String password =
+                    SavedText.read(home.passwordFile(), MAX_PASSWORD_BYTES).strip();
+            Foreground.await(started.node().createAdministrator(ADMINISTRATOR, password));
+        }
+        LocalAdministrator local = new LocalAdministrator(started.config(), home.administratorFile());
+        Foreground.await(local.keep(started.node().context()));
+        SavedLogin login = SavedLogin.lasting(local.url(), local.file(), local.caPem());
+        boolean loggedIn = save(login, first);
+        List<TransportAddress> routerAddresses = List.of();
+        // An operator who wants only the controller deletes this file.
+        if (Files.exists(home.routerFile())) {
+            prepareRouter(started.config(), login);
+            CompletableFuture<Router> listening = new CompletableFuture<>();
+            inThread("router", () -> {
+                int code = router.run((settings, node) -> listening.complete(new Router(settings, node)));
+                // The network needs its controller also without this router.
+                if (!router.isDecommissioned()) {
+                    exit.complete(code);
+                }
+            });
+            if (!hasStarted(listening)) {
+                return false;
+            }
+            routerAddresses = awaitConnected(listening.get());
+        }
+        ServiceManager.ready();
+        new ServerGuide(home, started.config(), routerAddresses).print(first, loggedIn);
+        return true;
+    }
+
+    private void inThread(String name, Runnable node) {
+        Thread thread = new Thread(node, name);
+        thread.setUncaughtExceptionHandler((same, failure) -> exit.completeExceptionally(failure));
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private boolean hasStarted(CompletableFuture<?> start) throws InterruptedException, ExecutionException {
+        CompletableFuture.anyOf(start, exit).get();
+        return !exit.isDone();
+    }
+
+    /** A service may have no home directory. The network does not depend on the login. */
+    private static boolean save(SavedLogin login, boolean first) {
+        try {
+            return login.offer(first);
+        } catch (CommandFailure | UncheckedIOException e) {
+            LOG.warn("this user is not logged in: {}", Explanation.of(e));
+            return false;
+        }
+    }
+
+    private void prepareRouter(ControllerConfig controllerConfig, SavedLogin login) {
+        RouterConfig config = RouterConfigReader.readForEnrollment(home.routerFile());
+        if (!RouterEnrollment.isEnrolled(config)) {
+            ManagementClient client = login.client();
+            String name = ServerHome.routerName(controllerConfig);
+            // A router that enrolls again keeps the roles that the operator gave it.
+            List<String> roles =
+                    client.find("edge-routers", "name:" + name).isPresent() ? List.of() : List.of("public");
+            String token = new Invitations(client, LOG::info)
+                    .router(name, new Invitation(roles, Duration.ofHours(1), true, Optional.empty()));
+            RouterEnrollment.enroll(config, token, Optional.of(login.url()));
+        }
+        // In a cluster the router may have replaced localhost by the public address, which this machine may not reach.
+        EndpointsFile endpoints = new EndpointsFile(config.endpointsFile());
+        if (!endpoints.read().containsAll(config.endpoints())) {
+            endpoints.write(config.endpoints());
+        }
+    }
+
+    /** Returns the addresses that the router advertises. */
+    private List<TransportAddress> awaitConnected(Router started) {
+        RouterSettings settings = started.settings();
+        List<TransportAddress> advertised = Stream.concat(
+                        settings.edge().stream()
+                                .flatMap(edge -> edge.listeners().stream())
+                                .map(RouterSettings.EdgeListener::advertise),
+                        settings.link().listeners().stream().map(RouterSettings.LinkListener::advertise))
+                .distinct()
+                .toList();
+        if (routerPort != null && advertised.stream().noneMatch(address -> address.port() == routerPort)) {
+            LOG.warn("--router-port {} has no effect after the first run: edit {}", routerPort, home.routerFile());
+        }
+        try {
+            LocalNetwork.awaitUntil(
+                    "the router is connected",
+                    ROUTER_CONNECTS,
+                    () -> exit.isDone()
+                            || !started.node()
+                                    .running()
+                                    .connections()
+                                    .connected()
+                                    .isEmpty());
+        } catch (NodeException e) {
+            // The operator may have disabled the router, and needs the controller to enable it.
+            LOG.warn("{}", e.getMessage());
+        }
+        return advertised;
+    }
+
+    /** Renews the local administrator's certificate in time, until a node ends. */
+    private void keepAdministrator() throws InterruptedException, ExecutionException {
+        while (!exit.isDone()) {
+            try {
+                exit.get(1, TimeUnit.DAYS);
+            } catch (TimeoutException anotherDay) {
+                Controller now = Objects.requireNonNull(running);
+                try {
+                    Foreground.await(new LocalAdministrator(now.config(), home.administratorFile())
+                            .keep(now.node().context()));
+                } catch (RuntimeException e) {
+                    LOG.warn("cannot renew {}, retrying tomorrow: {}", home.administratorFile(), Explanation.of(e));
+                }
+            }
+        }
+    }
+}

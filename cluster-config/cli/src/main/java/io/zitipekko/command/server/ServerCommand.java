@@ -1,0 +1,158 @@
+package io.zitipekko.command.server;
+
+import io.zitipekko.actors.controller.raft.folder.StoreFolder;
+import io.zitipekko.command.AddressOption;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Passwords;
+import io.zitipekko.command.Subcommands;
+import io.zitipekko.command.logging.LogOptions;
+import io.zitipekko.command.run.ServiceManager;
+import io.zitipekko.config.ConfigException;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.local.JoinFile;
+import io.zitipekko.local.ServerHome;
+import io.zitipekko.transport.address.FreePorts;
+import io.zitipekko.transport.address.TransportAddress;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code server}: creates a network at its first run, and runs its controller and its router in this process. */
+@Command(
+        name = "server",
+        description =
+                "Run a network's controller and router. The first run creates them, with a CA and an administrator,"
+                        + " and logs you in. Later runs need only --home.")
+@Subcommands(GrowCommand.class)
+public final class ServerCommand implements Callable<Integer> {
+    static final int CLUSTER_PORT = 6262;
+
+    @Option(
+            names = "--home",
+            paramLabel = "FOLDER",
+            description = "Folder for the keys, config files and data. Required.")
+    @Nullable
+    Path home;
+
+    @Option(
+            names = "--address",
+            paramLabel = "HOST[:PORT]",
+            description = "First run: the DNS name or IP address at which other machines reach this one, and the"
+                    + " controller's port (default: 1280). Prefer a name: every identity keeps it.")
+    String address = "";
+
+    @Option(names = "--router-port", paramLabel = "PORT", description = "First run: the router's port (default: 3022).")
+    @Nullable
+    Integer routerPort;
+
+    @Option(
+            names = "--join",
+            paramLabel = "FILE",
+            description =
+                    "First run: join an HA cluster with the file from 'server grow', instead of creating a network.")
+    @Nullable
+    Path join;
+
+    @Option(
+            names = "--cluster-port",
+            paramLabel = "PORT",
+            description = "With --join: the port for the other controllers (default: 6262).")
+    @Nullable
+    Integer clusterPort;
+
+    @Mixin
+    LogOptions log = new LogOptions(() -> home == null ? Path.of("") : new ServerHome(home).controllerFile());
+
+    @Override
+    public Integer call() throws IOException {
+        if (home == null) {
+            throw new CommandFailure("no --home given: choose a folder for the network's files, such as /var/lib/net");
+        }
+        if (clusterPort != null && join == null) {
+            throw new CommandFailure("--cluster-port needs --join: a first server opens that port with 'server grow'");
+        }
+        ServerHome files = new ServerHome(home);
+        if (!files.exists() && address.isEmpty()) {
+            throw new CommandFailure(files.folder() + " has no network yet: to create one, add --address with the name"
+                    + " at which other machines reach this one");
+        }
+        Closeable lock = files.lock();
+        try (lock) {
+            if (files.exists()) {
+                check(files);
+            } else {
+                create(files);
+            }
+            return new RunningServer(files, routerPort).run();
+        } catch (ConfigException e) {
+            // Another start would fail in the same way.
+            System.err.println("ziti-pekko: " + e.getMessage());
+            return ServiceManager.STAY_STOPPED;
+        }
+    }
+
+    private void create(ServerHome files) {
+        TransportAddress own = AddressOption.read(address, AddressOption.CONTROLLER_PORT);
+        int router = Objects.requireNonNullElse(routerPort, AddressOption.ROUTER_PORT);
+        Set<Integer> taken = new HashSet<>();
+        requireFree(own.port(), taken, "--address HOST:PORT");
+        requireFree(router, taken, "--router-port");
+        if (join == null) {
+            files.create(own, router, Passwords.random());
+            return;
+        }
+        int cluster = Objects.requireNonNullElse(clusterPort, CLUSTER_PORT);
+        requireFree(cluster, taken, "--cluster-port");
+        files.join(JoinFile.read(join), own, router, cluster);
+        System.out.println("joining the cluster: the other servers must reach this one at TCP ports " + own.port()
+                + " and " + cluster + ". " + join + " is no longer needed here: delete it");
+    }
+
+    /** @param taken the ports that this server has chosen so far */
+    static void requireFree(int port, Set<Integer> taken, String option) {
+        if (port < 1 || port > 65535) {
+            throw new CommandFailure(option + " " + port + " (expected: 1 to 65535)");
+        }
+        if (!taken.add(port)) {
+            throw new CommandFailure("port " + port + " is given twice: choose another with " + option);
+        }
+        FreePorts.obstacle(port).ifPresent(reason -> {
+            throw new CommandFailure(
+                    "port " + port + " is unavailable (" + reason + "): free it, or choose another with " + option);
+        });
+    }
+
+    /** A unit file repeats the options of the first run. They may stay, but they change nothing. */
+    private void check(ServerHome files) {
+        ControllerConfig config = ControllerConfigReader.read(files.controllerFile());
+        TransportAddress known =
+                TransportAddress.parse("tls:" + config.settings().edgeApi().hostAndPort());
+        if (!address.isEmpty()
+                && !AddressOption.read(address, known.port()).hostAndPort().equalsIgnoreCase(known.hostAndPort())) {
+            throw new CommandFailure("--address " + address + ": the network in " + files.folder() + " has the address "
+                    + known.hostAndPort() + ", which its certificates and identities name. Leave out --address; or see"
+                    + " 'Change the address' in docs/guides/server.md; or choose an empty --home for a new network");
+        }
+        boolean member = config.cluster().host().isPresent();
+        if (join != null && !member) {
+            throw new CommandFailure("--join: " + files.folder() + " has a network of its own: choose an empty --home");
+        }
+        // A member without data waits until the cluster adds it again. A standalone controller would begin an empty
+        // network.
+        if (!member && Files.exists(files.administratorFile()) && !StoreFolder.holdsLog(config.dataDir())) {
+            throw new CommandFailure(
+                    "the data directory " + config.dataDir() + " is missing or empty: restore a backup with"
+                            + " 'controller restore', or choose an empty --home for a new network");
+        }
+    }
+}

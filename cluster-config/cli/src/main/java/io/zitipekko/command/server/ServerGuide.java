@@ -1,0 +1,77 @@
+package io.zitipekko.command.server;
+
+import io.zitipekko.command.Launcher;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.MinimalConfigs;
+import io.zitipekko.local.ServerHome;
+import io.zitipekko.transport.address.TransportAddress;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What a server prints once it runs. It holds no secret, because a service's output goes to its log.
+ *
+ * @param router the addresses that the router advertises
+ */
+record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportAddress> router) {
+    void print(boolean first, boolean loggedIn) {
+        TransportAddress api =
+                TransportAddress.parse("tls:" + controller.settings().edgeApi().hostAndPort());
+        List<String> lines = new ArrayList<>();
+        lines.add("The server is running in " + home.folder() + ".");
+        lines.add("");
+        lines.add("Open these TCP ports:");
+        lines.add(row("controller", api.hostAndPort()));
+        router.forEach(address -> lines.add(row("router", address.hostAndPort())));
+        controller
+                .cluster()
+                .address()
+                .ifPresent(address -> lines.add(row("cluster", address + ", to the other servers only")));
+        lines.add("");
+        lines.add(loggedIn ? "You are logged in. Next, in another terminal:" : "Next, in another terminal:");
+        if (!loggedIn) {
+            lines.add(step("log in", "edge login -f " + quoted(home.administratorFile())));
+        }
+        lines.add(step("add a machine", "invite db1"));
+        lines.add(step("add a user", "invite alice --role staff"));
+        lines.add(step("add a service", "expose db --on db1 --to 127.0.0.1:5432 --allow '#staff'"));
+        lines.add(step("back up", "controller backup " + quoted(home.folder()) + " backup.zip"));
+        if (first && Files.exists(home.passwordFile())) {
+            lines.add("");
+            lines.add("From elsewhere, log in as '" + RunningServer.ADMINISTRATOR + "' with the password in "
+                    + home.passwordFile() + ".");
+        }
+        System.out.println(String.join(System.lineSeparator(), lines));
+        if (MinimalConfigs.isLoopback(api)) {
+            System.out.println("Only this machine can connect, because the address is " + api.host() + ".");
+        } else if (!resolves(api.host())) {
+            System.out.println(
+                    api.host() + " does not resolve here yet. Other machines can enroll once it points to this one.");
+        }
+    }
+
+    private static boolean resolves(String host) {
+        try {
+            return InetAddress.getAllByName(host).length > 0;
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    private static String step(String what, String command) {
+        return row(what, Launcher.typed() + " " + command);
+    }
+
+    private static String row(String what, String text) {
+        return String.format(Locale.ROOT, "  %-15s%s", what, text);
+    }
+
+    private static String quoted(Path path) {
+        return Launcher.quoted(path.toString());
+    }
+}

@@ -1,0 +1,164 @@
+package io.zitipekko.command.up;
+
+import io.zitipekko.command.AddressOption;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.logging.LogOptions;
+import io.zitipekko.node.router.RouterEnrollment;
+import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.sdk.enroll.Enrollment;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
+import java.io.Closeable;
+import java.io.Console;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code up [TOKEN]}: enrolls with a token that this machine has not used yet, and then runs what it has enrolled. */
+@Command(
+        name = "up",
+        description = "Join a network with the token from 'invite'. Enrolls once; later runs need no token.")
+public final class UpCommand implements Callable<Integer> {
+    private static final int MAX_BYTES = 256 << 10;
+
+    /** Takes any number, so that picocli never prints a part of a token as an unexpected argument. */
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "TOKEN",
+            description = "The token, a file that holds it, or - for standard input. Other users can see arguments, so"
+                    + " pass an enrollment key in a file.")
+    List<String> words = List.of();
+
+    @Option(
+            names = "--home",
+            paramLabel = "FOLDER",
+            description = "State directory (default: systemd's $STATE_DIRECTORY; for root /var/lib/ziti-pekko-up; else"
+                    + " ~/.local/state/ziti-pekko).")
+    @Nullable
+    Path folder;
+
+    @Option(
+            names = "--address",
+            paramLabel = "HOST[:PORT]",
+            description = "For a router: where clients and other routers reach it (default: it only dials out).")
+    String address = "";
+
+    @Mixin
+    LogOptions log = new LogOptions();
+
+    @Override
+    public Integer call() throws IOException {
+        UpHome home = folder == null
+                ? UpHome.usual(System.getenv(), System.getProperty("user.name", ""))
+                : new UpHome(folder);
+        boolean hasRouter = new UpRouter(home, Optional.empty()).isEnrolled();
+        boolean hasIdentity = !home.identityFiles().isEmpty();
+        Optional<PastedInvitation> token = token(home, hasRouter || hasIdentity);
+        boolean forRouter = token.map(PastedInvitation::isForRouter).orElse(hasRouter);
+        if (forRouter ? hasIdentity && !hasRouter : hasRouter) {
+            throw new CommandFailure(
+                    home.folder() + " has " + (hasRouter ? "a router" : "an identity") + ", and this token is for "
+                            + (hasRouter ? "an identity" : "a router") + ": choose another --home");
+        }
+        Optional<String> own = address.isEmpty() ? token.flatMap(PastedInvitation::address) : Optional.of(address);
+        if (!forRouter && own.isPresent()) {
+            throw new CommandFailure("--address is for routers: an identity opens no port");
+        }
+        Closeable lock = home.lock();
+        try (lock) {
+            if (forRouter) {
+                UpRouter router =
+                        new UpRouter(home, own.map(text -> AddressOption.read(text, AddressOption.ROUTER_PORT)));
+                if (token.isPresent() && !(home.hasUsed(token.get()) && router.isEnrolled())) {
+                    router.enroll(token.get());
+                }
+                return router.run();
+            }
+            if (token.isPresent() && !(home.hasUsed(token.get()) && Files.exists(home.identityFile(token.get())))) {
+                enrollIdentity(home, token.get());
+            }
+            return runIdentities(home);
+        }
+    }
+
+    private static int runIdentities(UpHome home) throws IOException {
+        home.identityFiles().forEach(System.out::println);
+        return 0;
+    }
+
+    private static void enrollIdentity(UpHome home, PastedInvitation token) throws IOException {
+        if (!token.method().equals("ott")) {
+            throw new CommandFailure("this token has the method '" + TerminalText.line(token.method())
+                    + "', which needs more than the token: use 'enroll -o "
+                    + home.identities().resolve("NAME.json") + "'");
+        }
+        Path file = home.identityFile(token);
+        PkiFolder.requireWritable(file);
+        home.requireRoom();
+        String identity = Enrollment.withOneTimeToken(token.jwt(), RouterEnrollment.hostName())
+                .toJson();
+        if (Files.exists(file)) {
+            // An identity that was invited again. Its old key stays, in case the token came from another network.
+            Files.copy(
+                    file,
+                    Path.of(file + ".old"),
+                    StandardCopyOption.REPLACE_EXISTING,
+                    StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        PkiFolder.write(file, identity, "rw-------");
+        home.used(token);
+        int count = home.identityFiles().size();
+        System.err.println(
+                count == 1 ? "enrolled" : "enrolled; " + home.identities() + " now has " + count + " identities");
+    }
+
+    /** @param enrolled whether the home works without a token */
+    private Optional<PastedInvitation> token(UpHome home, boolean enrolled) throws IOException {
+        String given = String.join(" ", words);
+        if (given.isEmpty() && enrolled) {
+            return Optional.empty();
+        }
+        if (given.isEmpty() || given.equals("-")) {
+            String text = standardInput();
+            if (text.isBlank() && !enrolled) {
+                throw new CommandFailure("no token given, and nothing is enrolled in " + home.folder()
+                        + ": get one with 'invite NAME' on the server");
+            }
+            return text.isBlank() ? Optional.empty() : Optional.of(PastedInvitation.of(text));
+        }
+        if (words.size() > 1 || (PastedInvitation.looksLikeToken(given) && !new File(given).exists())) {
+            return Optional.of(PastedInvitation.of(given));
+        }
+        // A unit may name a token file that was deleted after its use.
+        if (enrolled && Files.notExists(Path.of(given))) {
+            System.err.println(
+                    "no token file " + TerminalText.line(given) + ": using what is enrolled in " + home.folder());
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(PastedInvitation.of(SavedText.read(Path.of(given), MAX_BYTES)));
+        } catch (IOException e) {
+            throw new CommandFailure("the argument is neither a token nor a readable file: " + Explanation.of(e), e);
+        }
+    }
+
+    private static String standardInput() throws IOException {
+        Console console = System.console();
+        if (console == null) {
+            return SavedText.decode(System.in.readNBytes(MAX_BYTES));
+        }
+        char[] typed = console.readPassword("paste the token (it is not shown): ");
+        return typed == null ? "" : new String(typed);
+    }
+}

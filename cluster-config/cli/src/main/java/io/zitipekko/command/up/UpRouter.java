@@ -1,0 +1,130 @@
+package io.zitipekko.command.up;
+
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.run.Foreground;
+import io.zitipekko.command.run.RouterRun;
+import io.zitipekko.command.run.ServiceManager;
+import io.zitipekko.config.EndpointsFile;
+import io.zitipekko.config.MinimalConfigs;
+import io.zitipekko.config.RouterConfig;
+import io.zitipekko.config.RouterConfigReader;
+import io.zitipekko.node.router.RouterEnrollment;
+import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.address.FreePorts;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.identity.CertificateNames;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The router of an {@link UpHome}. Its config file is written when it enrolls, and then belongs to the operator.
+ *
+ * @param address where others reach it; empty for a new router that only dials out, or for an existing one as it is
+ */
+record UpRouter(UpHome home, Optional<TransportAddress> address) {
+    private static final int MAX_BYTES = 4 << 20;
+
+    boolean isEnrolled() {
+        return Files.exists(home.routerFile()) && RouterEnrollment.isEnrolled(config());
+    }
+
+    private RouterConfig config() {
+        return RouterConfigReader.readForEnrollment(home.routerFile());
+    }
+
+    /** Leaves the config file as it was if the enrollment fails. */
+    void enroll(PastedInvitation token) throws IOException {
+        Path certificate = home.routerCertificates().resolve("client.cert");
+        if (isEnrolled() && Files.exists(certificate)) {
+            String id = CertificateNames.commonName(Pem.certificates(SavedText.readAscii(certificate, MAX_BYTES))
+                    .get(0));
+            if (!id.equals(token.subject())) {
+                throw new CommandFailure(
+                        home.folder() + " has the router " + id + ", and this token is for another: leave"
+                                + " out the token to run it, or choose another --home");
+            }
+        }
+        List<TransportAddress> controllers = controllers(token);
+        Optional<String> before = text();
+        boolean write = before.isEmpty() || !advertises(before.get());
+        home.requireRoom();
+        if (write) {
+            PkiFolder.write(home.routerFile(), generated(controllers.get(0)), "rw-------");
+        }
+        try {
+            RouterEnrollment.enroll(config(), token.jwt());
+        } catch (RuntimeException e) {
+            if (before.isEmpty()) {
+                Files.delete(home.routerFile());
+            } else if (write) {
+                PkiFolder.write(home.routerFile(), before.get(), "rw-------");
+            }
+            throw e;
+        }
+        home.used(token);
+        if (write) {
+            before.ifPresent(old -> PkiFolder.write(home.folder().resolve("router.yml.old"), old, "rw-------"));
+            // So the first start works while one controller of a cluster is down.
+            new EndpointsFile(config().endpointsFile()).write(controllers);
+        }
+        System.out.println("router enrolled; its config file is " + home.routerFile());
+        if (write) {
+            System.out.println(address.map(own -> "open TCP port " + own.port() + " to clients and other routers")
+                    .orElse("it only dials out, so it needs no open port, and clients are not sent to it"));
+        }
+    }
+
+    /** The token is not verified yet, and its first address goes into a config file. */
+    private static List<TransportAddress> controllers(PastedInvitation token) {
+        List<TransportAddress> controllers = RouterEnrollment.controllers(token.claims());
+        if (controllers.isEmpty() || !controllers.get(0).host().matches("[\\w.:-]+")) {
+            throw new CommandFailure("this token names no controller: use 'create config router' and 'router enroll'");
+        }
+        return controllers;
+    }
+
+    private String generated(TransportAddress controller) {
+        String certificates = home.routerCertificates().toString();
+        if (address.isEmpty()) {
+            return MinimalConfigs.dialOnlyRouter(certificates, controller, true);
+        }
+        TransportAddress own = address.get();
+        if (MinimalConfigs.unreachable(own, List.of(controller)).isPresent()) {
+            throw new CommandFailure("other machines cannot reach this router at " + own.host()
+                    + ": pass an --address that they can reach, or none for a router that only dials out");
+        }
+        FreePorts.obstacle(own.port()).ifPresent(reason -> {
+            throw new CommandFailure("port " + own.port() + " is unavailable (" + reason
+                    + "): free it, or choose another with --address HOST:PORT");
+        });
+        return MinimalConfigs.router(certificates, own, controller, true);
+    }
+
+    private Optional<String> text() throws IOException {
+        return Files.exists(home.routerFile())
+                ? Optional.of(SavedText.read(home.routerFile(), MAX_BYTES))
+                : Optional.empty();
+    }
+
+    private boolean advertises(String config) {
+        return address.map(own -> config.contains(own.hostAndPort())).orElse(true);
+    }
+
+    /** Blocks until the router ends or this thread is interrupted. Returns the exit code. */
+    int run() throws IOException {
+        if (!advertises(text().orElse(""))) {
+            throw new CommandFailure(
+                    "the router in " + home.folder() + " has another address, which its certificate names: leave"
+                            + " out --address, or get a new token with 'invite NAME --router --re-enroll --address HOST'");
+        }
+        RouterRun router = new RouterRun(home.routerFile());
+        int code = router.run((settings, node) -> ServiceManager.ready());
+        Foreground.await(router.stop());
+        return code;
+    }
+}

@@ -1,0 +1,237 @@
+package io.zitipekko.command.server;
+
+import static io.zitipekko.command.CommandLines.printed;
+import static io.zitipekko.command.CommandLines.refusal;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.CommandLines;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.quickstart.VerifiedExchange;
+import io.zitipekko.node.LocalSystem;
+import io.zitipekko.node.controller.StoreCopy;
+import io.zitipekko.node.trace.TracedSystem;
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.transport.address.FreePorts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** {@code server}, {@code invite}, {@code up} and the backup archive, on one network. */
+@Isolated
+class ServerIT {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final int PORT = FreePorts.neighbors(2);
+
+    @TempDir
+    static Path folder;
+
+    private static Path home;
+    private static Thread server;
+    private static String firstOutput;
+
+    @BeforeAll
+    static void start() throws IOException {
+        System.setProperty(SavedLogin.FOLDER, folder.toString());
+        home = folder.resolve("net");
+        // What a first run leaves that is killed while it creates the CA.
+        Files.createDirectories(home.resolve("pki/root-ca/certs"));
+        Files.writeString(home.resolve("pki/root-ca/certs/root-ca.chain.pem"), "-----BEGIN");
+        Files.createFile(home.resolve("server.lock"));
+        firstOutput = serve("--address", "localhost:" + PORT, "--router-port", Integer.toString(PORT + 1));
+    }
+
+    @AfterAll
+    static void stop() throws InterruptedException {
+        end(server);
+        System.clearProperty(SavedLogin.FOLDER);
+    }
+
+    private static String serve(String... options) {
+        PrintStream before = System.out;
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(text, true, StandardCharsets.UTF_8));
+        try {
+            server = inBackground(Stream.concat(Stream.of("server", "--home", home.toString()), Stream.of(options))
+                    .toArray(String[]::new));
+            await().atMost(PATIENCE)
+                    .until(() -> !server.isAlive()
+                            || text.toString(StandardCharsets.UTF_8).contains("Only this machine"));
+            assertThat(server.isAlive()).isTrue();
+            return text.toString(StandardCharsets.UTF_8);
+        } finally {
+            System.setOut(before);
+        }
+    }
+
+    private static Thread inBackground(String... words) {
+        Thread thread = new Thread(() -> CommandLines.run(words));
+        thread.start();
+        return thread;
+    }
+
+    private static void end(Thread command) throws InterruptedException {
+        command.interrupt();
+        command.join();
+    }
+
+    private static String run(String... words) {
+        return printed(() -> assertThat(CommandLines.run(words)).as(words[0]).isZero());
+    }
+
+    private static String invite(String arguments) {
+        String line = run(("invite " + arguments).split(" "));
+        assertThat(line).matches("ziti-pekko up [\\w.-]+\\R");
+        return line.strip().substring("ziti-pekko up ".length());
+    }
+
+    private static String machine(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    /** Returns the identity file. */
+    private static Path up(String machine, String token) throws IOException {
+        run("up", token, "--home", machine(machine));
+        try (Stream<Path> files = Files.list(Path.of(machine(machine), "identities"))) {
+            List<Path> identities =
+                    files.filter(file -> file.toString().endsWith(".json")).toList();
+            assertThat(identities).hasSize(1);
+            return identities.get(0);
+        }
+    }
+
+    private static JsonNode list(String collection, String filter) {
+        return SavedLogin.load().client().list(collection, filter).path("data");
+    }
+
+    private static String mode(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+    }
+
+    @Test
+    void theFirstRunNamesItsPortsButNotThePassword() throws IOException {
+        String password = Files.readString(home.resolve("admin-password")).strip();
+
+        assertThat(firstOutput)
+                .contains("localhost:" + PORT, "localhost:" + (PORT + 1), "You are logged in", "invite")
+                .doesNotContain(password);
+        assertThat(mode(home.resolve("admin-password"))).isEqualTo("rw-------");
+        assertThat(mode(home.resolve("server-admin.json"))).isEqualTo("rw-------");
+        assertThat(list("edge-routers", "name=\"router1\" and online=true")).hasSize(1);
+    }
+
+    @Test
+    void aSecondServerIsRefusedForItsHomeOrItsPort() {
+        assertThat(refusal("server", "--home", home.toString())).contains("is in use");
+        assertThat(refusal("server", "--home", machine("other"), "--address", "localhost:" + PORT))
+                .contains("port " + PORT + " is unavailable");
+        assertThat(refusal("server", "--home", machine("other"))).contains("add --address");
+    }
+
+    @Test
+    void upEnrollsOnceAndAnEnrolledIdentityIsInvitedAgainOnlyOnPurpose() throws IOException {
+        String replaced = invite("alice");
+        String token = invite("alice --role staff");
+        assertThat(refusal("up", replaced, "--home", machine("laptop")))
+                .contains("INVALID_ENROLLMENT_TOKEN")
+                .doesNotContain(replaced);
+
+        Path mail =
+                Files.writeString(folder.resolve("mail"), "> ziti-pekko up " + token.replaceAll("(.{60})", "$1\r\n> "));
+        Path file = up("laptop", mail.toString());
+        String first = Files.readString(file);
+        up("laptop", token);
+
+        assertThat(file).hasContent(first);
+        assertThat(mode(file)).isEqualTo("rw-------");
+        assertThat(list("identities", "name=\"alice\"").findValue("roleAttributes"))
+                .hasToString("[\"staff\"]");
+        assertThat(refusal("invite", "alice")).contains("already enrolled", "--re-enroll");
+        assertThat(Files.readString(up("laptop", invite("alice --re-enroll")))).isNotEqualTo(first);
+    }
+
+    @Test
+    void aKeyEnrollsEachMachineOnceUntilItIsRevoked() throws IOException {
+        String key = invite("ci --uses 5 --expires 2d --role runners --ephemeral");
+
+        up("runner1", key);
+        up("runner1", key);
+        up("runner2", key);
+
+        assertThat(list("identities", "name contains \"ci-\" and anyOf(roleAttributes)=\"runners\""))
+                .hasSize(2);
+        assertThat(run("invite", "--list")).containsPattern("ci +key +2 of 5 +\\S+ +runners +1h");
+        run("invite", "--revoke", "ci");
+        assertThat(refusal("up", key, "--home", machine("runner3"))).contains("INVALID_ENROLLMENT_TOKEN");
+    }
+
+    @Test
+    void aRouterBehindNatLinksButAdvertisesNothing() throws InterruptedException {
+        Thread router = inBackground("up", invite("office --router"), "--home", machine("office"));
+        try {
+            var client = SavedLogin.load().client();
+            await().atMost(PATIENCE).until(() -> client.links().size() == 1);
+
+            assertThat(list("edge-routers", "name=\"office\"").findValue("supportedProtocols"))
+                    .isEmpty();
+        } finally {
+            end(router);
+        }
+    }
+
+    @Test
+    void anArchiveAloneRestoresTheNetworkElsewhere() throws IOException, InterruptedException {
+        ZitiIdentityFile identity = ZitiIdentityFile.read(up("db1", invite("db1")));
+        for (String entity : List.of(
+                "service echo",
+                "service-policy dial Dial --identity-roles @db1 --service-roles @echo",
+                "service-policy bind Bind --identity-roles @db1 --service-roles @echo",
+                "edge-router-policy db1 --identity-roles @db1 --edge-router-roles #all",
+                "service-edge-router-policy echo --service-roles @echo --edge-router-roles #all")) {
+            run(("edge create " + entity).split(" "));
+        }
+        Path archive = folder.resolve("backup.zip");
+        run("controller", "backup", home.toString(), archive.toString());
+        end(server);
+        StoreCopy.delete(home);
+        home = folder.resolve("else where");
+
+        run("controller", "restore", archive.toString(), home.toString());
+        String config = Files.readString(home.resolve("controller.yml"));
+        assertThat(refusal("server", "--home", home.toString(), "--address", "other.example.net"))
+                .contains("has the address localhost:" + PORT);
+        assertThat(serve()).contains("You are logged in");
+
+        ActorSystem<Void> system = TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));
+        try {
+            VerifiedExchange.host(system, identity, "echo", PATIENCE);
+            assertThat(VerifiedExchange.exchange(system, identity, "echo", 1 << 16)
+                            .bytes())
+                    .isEqualTo(1 << 16);
+        } finally {
+            system.terminate();
+        }
+        assertThat(home.resolve("controller.yml")).hasContent(config);
+        assertThat(mode(archive)).isEqualTo("rw-------");
+        assertThat(mode(home.resolve("pki/root-ca/keys/root-ca.key"))).isEqualTo("rw-------");
+        assertThat(refusal("controller", "restore", archive.toString(), home.toString()))
+                .contains("is not empty");
+        assertThat(run("controller", "compare", archive.toString(), archive.toString())
+                        .lines())
+                .hasSize(1);
+    }
+}

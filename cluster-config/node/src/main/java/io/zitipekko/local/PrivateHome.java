@@ -1,0 +1,70 @@
+package io.zitipekko.local;
+
+import io.zitipekko.config.MinimalConfigs;
+import io.zitipekko.node.NodeException;
+import io.zitipekko.pki.FileOwner;
+import io.zitipekko.transport.text.Explanation;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
+
+/** A folder with keys that one process uses at a time. */
+public final class PrivateHome {
+    private PrivateHome() {}
+
+    /**
+     * Creates the folder of {@code file} if needed, and locks the file until the result is closed or the process ends.
+     *
+     * @throws NodeException if the folder is not writable, belongs to another user, or is in use
+     */
+    public static Closeable lock(Path file) {
+        Path folder = file.toAbsolutePath().resolveSibling("");
+        MinimalConfigs.requireUsable(folder);
+        FileOwner.refusal(file).ifPresent(reason -> {
+            throw new NodeException(reason);
+        });
+        try {
+            create(folder);
+            FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (!locks(channel)) {
+                channel.close();
+                throw new NodeException(
+                        folder + " is in use: stop the process that runs there, or choose another --home");
+            }
+            return channel;
+        } catch (IOException e) {
+            throw new NodeException(
+                    "cannot write to " + folder + ": " + Explanation.of(e)
+                            + ": run as its owner, or choose another --home",
+                    e);
+        }
+    }
+
+    private static boolean locks(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException heldByThisProcess) {
+            return false;
+        }
+    }
+
+    /** Closes a new or empty folder to other users. One with other content keeps its permissions. */
+    private static void create(Path folder) throws IOException {
+        Files.createDirectories(folder);
+        PosixFileAttributeView modes = Files.getFileAttributeView(folder, PosixFileAttributeView.class);
+        try (Stream<Path> content = Files.list(folder)) {
+            if (modes != null
+                    && content.findAny().isEmpty()
+                    && modes.getOwner().getName().equals(System.getProperty("user.name"))) {
+                modes.setPermissions(PosixFilePermissions.fromString("rwx------"));
+            }
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package io.zitipekko.local;
+
+import io.zitipekko.config.ConfigException;
+import io.zitipekko.config.ControllerConfig;
+import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.config.MinimalConfigs;
+import io.zitipekko.node.NodeException;
+import io.zitipekko.node.controller.StoreCopy;
+import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.identity.pem.WholeFile;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The folder of {@code server}: a controller and a router, with ordinary config files that are written once. Their paths are
+ * absolute, so that they work from any working directory. The controller's file is written last. Until then nothing has used
+ * the other files, and a first run that was interrupted begins again.
+ */
+public record ServerHome(Path folder) {
+    private static final String FIRST_CONTROLLER = "ctrl1";
+    private static final int MAX_CONFIG_BYTES = 4 << 20;
+    /** Ends before the indentation of the section's first key. */
+    private static final Pattern CLUSTER =
+            Pattern.compile("(?m)^cluster:[ \\t]*(?:#.*)?(\\R)(?:[ \\t]*(?:#.*)?\\R)*+(?=( +)\\w)");
+
+    public ServerHome {
+        folder = folder.toAbsolutePath().normalize();
+    }
+
+    public Path controllerFile() {
+        return folder.resolve("controller.yml");
+    }
+
+    public Path routerFile() {
+        return folder.resolve("router.yml");
+    }
+
+    /** The first password of the user {@code admin}. Only the first server of a cluster has it. */
+    public Path passwordFile() {
+        return folder.resolve("admin-password");
+    }
+
+    /** The identity file with which commands on this machine log in. */
+    public Path administratorFile() {
+        return folder.resolve("server-admin.json");
+    }
+
+    /** Marks the folder as a server's, and is locked while the server runs. */
+    private Path marker() {
+        return folder.resolve("server.lock");
+    }
+
+    /** Whether {@code server} has written its config files here. */
+    public boolean exists() {
+        return Files.exists(marker()) && Files.exists(controllerFile());
+    }
+
+    /** What a backup needs besides the config files and the files that they name. */
+    public List<Path> otherFiles() {
+        return Stream.of(marker(), passwordFile(), administratorFile())
+                .filter(Files::exists)
+                .toList();
+    }
+
+    /** @throws NodeException if the folder is in use, or a first run would replace files of something else */
+    public Closeable lock() {
+        if (!Files.exists(marker())) {
+            Stream.of(
+                            "admin-password",
+                            "server-admin.json",
+                            "controller.yml",
+                            "router.yml",
+                            "router",
+                            "pki",
+                            FIRST_CONTROLLER + "-data")
+                    .filter(name -> Files.exists(folder.resolve(name)))
+                    .findFirst()
+                    .ifPresent(name -> {
+                        throw new NodeException(
+                                folder + " has a '" + name + "' that 'server' did not create: choose an empty --home");
+                    });
+        } else if (!Files.exists(controllerFile()) && Files.exists(administratorFile())) {
+            throw new NodeException(controllerFile() + " is missing: restore it from a backup");
+        }
+        return PrivateHome.lock(marker());
+    }
+
+    /** Writes the files of a new network. */
+    public void create(TransportAddress address, int routerPort, String password) {
+        NetworkPki pki = new NetworkPki(emptyPki(), "net-" + randomHex(6));
+        pki.createAuthorities();
+        PkiFolder.write(passwordFile(), password + "\n", "rw-------");
+        write(pki, FIRST_CONTROLLER, address, routerPort, "");
+    }
+
+    /** Writes the files of a server that joins a cluster. Its name is random, so that it never is that of a removed member. */
+    public void join(JoinFile network, TransportAddress address, int routerPort, int clusterPort) {
+        NetworkPki pki = new NetworkPki(emptyPki(), network.trustDomain());
+        network.writeAuthorities(pki.folder());
+        String member = MinimalConfigs.member(
+                TransportAddress.tls(address.host(), clusterPort), List.of(TransportAddress.parse(network.peer())));
+        write(pki, "ctrl-" + randomHex(3), address, routerPort, member);
+    }
+
+    private PkiFolder emptyPki() {
+        try {
+            StoreCopy.delete(folder.resolve("pki"));
+            Files.deleteIfExists(passwordFile());
+        } catch (IOException e) {
+            throw new NodeException("cannot remove the files of an interrupted first run: " + Explanation.of(e), e);
+        }
+        return new PkiFolder(folder.resolve("pki"));
+    }
+
+    private void write(NetworkPki pki, String name, TransportAddress address, int routerPort, String member) {
+        pki.createController(name, address.host());
+        String router = MinimalConfigs.router(
+                folder.resolve("router").toString(),
+                TransportAddress.tls(address.host(), routerPort),
+                TransportAddress.tls("localhost", address.port()),
+                true);
+        PkiFolder.write(routerFile(), router, "rw-------");
+        String controller =
+                MinimalConfigs.controller(folder.resolve("pki"), name, folder.resolve(name + "-data"), address, member);
+        PkiFolder.write(controllerFile(), controller, "rw-------");
+    }
+
+    /** router1 for ctrl1. */
+    public static String routerName(ControllerConfig controller) {
+        return "router" + controller.settings().nodeId().replaceFirst("^ctrl", "");
+    }
+
+    /** Adds a cluster port to the controller's file, and leaves the rest of it alone. */
+    public void openClusterPort(TransportAddress address) {
+        String member = MinimalConfigs.member(address, List.of());
+        try {
+            String before = SavedText.read(controllerFile(), MAX_CONFIG_BYTES);
+            Matcher section = CLUSTER.matcher(before);
+            if (!section.find()) {
+                throw new NodeException(controllerFile() + " cannot be edited automatically: add '" + member
+                        + "' to its section 'cluster'");
+            }
+            WholeFile.replace(
+                    controllerFile(),
+                    new StringBuilder(before)
+                            .insert(section.end(), section.group(2) + member + section.group(1))
+                            .toString());
+            try {
+                ControllerConfigReader.read(controllerFile());
+            } catch (ConfigException e) {
+                WholeFile.replace(controllerFile(), before);
+                throw e;
+            }
+        } catch (IOException e) {
+            throw new NodeException(controllerFile() + " cannot be changed: " + Explanation.of(e), e);
+        }
+    }
+
+    private static String randomHex(int bytes) {
+        byte[] random = new byte[bytes];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+}
