@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.raft;
 
+import io.zitipekko.actors.controller.raft.entry.CompressedSets;
 import io.zitipekko.actors.controller.raft.entry.DecidedChanges;
 import io.zitipekko.actors.controller.raft.entry.LogEntry;
 import io.zitipekko.actors.controller.raft.entry.Replica;
@@ -49,8 +50,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
 
     private static final int MAX_BATCH = 256;
     private static final int MAX_BATCH_BYTES = 1 << 20;
-    /** Leaves room for the header of the entry. */
-    private static final int MAX_SET_BYTES = LogEntry.MAX_BYTES - 64 * 1024;
+    private static final int MAX_SET_BYTES = CompressedSets.MAX_SET_BYTES;
 
     private static final int MAX_QUEUE = 20_000;
     private static final Duration BUILT_INS_AGAIN = Duration.ofMillis(100);
@@ -376,10 +376,13 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
                 byte[] set =
                         new DecidedChanges(submit.call(), submit.proposal().author(), decision.outcomes()).encoded();
                 if (set.length > MAX_SET_BYTES && batch.isEmpty()) {
-                    ahead.addAll(cleanedAhead(submit.proposal(), decision, set.length));
-                    queue.addFirst(next);
-                    writeNext();
-                    return;
+                    ahead.addAll(cleanedAhead(submit.proposal(), decision));
+                    if (!ahead.isEmpty()) {
+                        queue.addFirst(next);
+                        writeNext();
+                        return;
+                    }
+                    set = CompressedSets.forEntry(set, entities);
                 }
                 if (bytes + set.length > MAX_SET_BYTES) {
                     queue.addFirst(next);
@@ -404,9 +407,9 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
      * Thousands of entities may refer to a deleted one, and their new values do not fit into one entry. Then they lose
      * their references first, in entries of their own, and the deletion is decided again.
      *
-     * @throws ModelException if this does not make the proposal small enough
+     * @return nothing if this does not make the proposal small enough
      */
-    private static List<byte[]> cleanedAhead(Proposal proposal, ModelWriter.Decision decision, int length) {
+    private static List<byte[]> cleanedAhead(Proposal proposal, ModelWriter.Decision decision) {
         Set<Change> cleaned = Collections.newSetFromMap(new IdentityHashMap<>());
         cleaned.addAll(decision.cleaned());
         List<Change> rest = decision.outcomes().stream()
@@ -415,9 +418,7 @@ public final class ModelWriterActor extends AbstractBehavior<ModelWriterActor.Co
         if (!proposal.changes().stream().allMatch(Change.Delete.class::isInstance)
                 || new DecidedChanges(DecidedChanges.NO_CALL, proposal.author(), rest).encoded().length
                         > MAX_SET_BYTES) {
-            throw new ModelException(
-                    Kind.INVALID,
-                    "the change is " + length + " bytes (expected: up to " + MAX_SET_BYTES + "): split it");
+            return List.of();
         }
         return DecidedChanges.divided(proposal.author(), decision.cleaned(), MAX_BATCH_BYTES);
     }

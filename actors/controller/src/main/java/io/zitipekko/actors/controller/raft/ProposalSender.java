@@ -26,6 +26,9 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
     /** Time without an answer before a proposal is sent again. The leader may have died, or a message may be lost. */
     private static final Duration RETRY = Duration.ofSeconds(1);
 
+    /** The leader needs longer for a long proposal, and each repetition would delay it further. */
+    private static final int CHANGES_PER_RETRY = 10_000;
+
     private static final Duration NO_LEADER_RETRY = Duration.ofMillis(50);
 
     private final PendingCalls pending;
@@ -188,7 +191,9 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
         Optional<ActorRef<ModelWriterActor.Command>> writer = leader.get().flatMap(writers);
         writer.ifPresent(actor -> actor.tell(new ModelWriterActor.Submit(
                 call, waiting.proposal(), getContext().getSelf())));
-        Duration next = writer.isPresent() ? RETRY : NO_LEADER_RETRY;
+        Duration next = writer.isPresent()
+                ? RETRY.multipliedBy(1 + waiting.proposal().changes().size() / CHANGES_PER_RETRY)
+                : NO_LEADER_RETRY;
         routes.put(call, new Route(System.nanoTime() + next.toNanos(), giveUp));
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.raft;
 
+import io.zitipekko.actors.controller.raft.entry.CompressedSets;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.KnownControllers;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
@@ -62,6 +63,9 @@ public final class ReplicatedModel implements Model, AutoCloseable {
     private static final Duration NO_LEADER = Duration.ofSeconds(3);
 
     private static final Duration READY_POLL = Duration.ofMillis(5);
+
+    /** A proposal of more changes may be too long for a message to the leader, which would be dropped without an answer. */
+    private static final int MANY_CHANGES = 1000;
 
     private final ActorSystem<?> system;
     private final RaftSettings settings;
@@ -350,6 +354,9 @@ public final class ReplicatedModel implements Model, AutoCloseable {
         }
         PendingCalls.Waiting waiting;
         try {
+            if (proposal.changes().size() > MANY_CHANGES && !leader().equals(Optional.of(settings.nodeId()))) {
+                CompressedSets.checkSendable(proposal, view());
+            }
             waiting = pending.register(proposal);
         } catch (ModelException e) {
             return CompletableFuture.failedFuture(e);

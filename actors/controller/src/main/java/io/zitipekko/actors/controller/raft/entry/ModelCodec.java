@@ -111,6 +111,11 @@ public final class ModelCodec {
 
     /** Encodes a proposal for the writer, with the expected old values. */
     public static byte[] encodeProposal(Proposal proposal) {
+        byte[] plain = encodePlainProposal(proposal);
+        return plain.length > CompressedSets.MAX_PROPOSAL_BYTES ? CompressedSets.compressed(plain) : plain;
+    }
+
+    static byte[] encodePlainProposal(Proposal proposal) {
         return encode(out -> writeSet(out, null, proposal.author(), proposal.changes(), true));
     }
 
@@ -167,7 +172,8 @@ public final class ModelCodec {
         out.writeEndObject();
     }
 
-    static DecidedChanges decodeSet(byte[] bytes) throws IOException {
+    static DecidedChanges decodeSet(byte[] stored) throws IOException {
+        byte[] bytes = CompressedSets.plain(stored);
         try (JsonParser in = MAPPER.getFactory().createParser(bytes)) {
             expect(in.nextToken() == JsonToken.START_OBJECT, "a change set");
             CallId call = new CallId(0, 0);
