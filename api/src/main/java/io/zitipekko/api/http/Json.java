@@ -59,11 +59,7 @@ public final class Json {
                     .addSerializer(Instant.class, new InstantWriter())
                     .addDeserializer(Instant.class, new InstantReader()))
             .build();
-    private static final ObjectReader BODIES = MAPPER.reader(new RequestObject.Factory())
-            .with(JsonFactory.builder()
-                    .streamReadConstraints(
-                            LIMITS.rebuild().maxTokenCount(MAX_TOKENS).build())
-                    .build());
+    private static final ObjectReader BODIES = reader(MAX_TOKENS);
 
     private Json() {}
 
@@ -100,8 +96,24 @@ public final class Json {
 
     /** @throws ApiError {@code COULD_NOT_PARSE_BODY} */
     public static JsonNode read(byte[] body) {
+        return read(body, BODIES);
+    }
+
+    /** Like {@link #read(byte[])}, for a body that may have more names, values and brackets. */
+    public static JsonNode read(byte[] body, long maxTokens) {
+        return read(body, reader(maxTokens));
+    }
+
+    private static ObjectReader reader(long maxTokens) {
+        return MAPPER.reader(new RequestObject.Factory())
+                .with(JsonFactory.builder()
+                        .streamReadConstraints(LIMITS.rebuild().maxTokenCount(maxTokens).build())
+                        .build());
+    }
+
+    private static JsonNode read(byte[] body, ObjectReader reader) {
         try {
-            JsonNode node = BODIES.readTree(body);
+            JsonNode node = reader.readTree(body);
             if (node == null) {
                 return MAPPER.missingNode();
             }

@@ -1,5 +1,6 @@
 package io.zitipekko.api.management;
 
+import io.zitipekko.api.management.network.NetworkRoutes;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -134,6 +135,7 @@ public final class ManagementApi {
         new IdentityServiceConfigs(context).addTo(routes);
         new RoleAttributeLists(context).addTo(routes);
         new SystemRoutes(context).addTo(routes);
+        new NetworkRoutes(context).addTo(routes);
     }
 
     private void addListsOfIdentities(ApiRoutes.Builder routes) {

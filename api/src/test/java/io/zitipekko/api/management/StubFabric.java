@@ -1,5 +1,7 @@
 package io.zitipekko.api.management;
 
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.fabric.OperatorCommand;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouters;
@@ -108,6 +110,11 @@ public final class StubFabric implements FabricDirectory {
     @Override
     public List<CircuitStatus> circuits() {
         return List.copyOf(circuits.values());
+    }
+
+    @Override
+    public List<LostCircuit> circuitsLostIn(ModelView view, Instant now) {
+        return List.of();
     }
 
     @Override

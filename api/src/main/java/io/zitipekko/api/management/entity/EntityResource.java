@@ -82,6 +82,18 @@ public abstract class EntityResource<E extends Entity> {
      */
     protected abstract E read(Fields<E> fields, String id, Instant now);
 
+    /**
+     * The entity that a POST or PUT with this body would store.
+     *
+     * @param before the entity that it replaces; null for a new one
+     * @throws ApiError if the body is not valid
+     */
+    public final E entity(ObjectNode body, @org.jspecify.annotations.Nullable E before, Instant now) {
+        return before == null
+                ? read(Fields.create(body), newId(body), now)
+                : read(Fields.replace(body, before), before.id().value(), now);
+    }
+
     /** Adds the routes of all five methods. A subclass with fewer methods or more routes overrides this. */
     public void addTo(ApiRoutes.Builder routes) {
         addReadsTo(routes);

@@ -95,6 +95,10 @@ public final class AuthPolicyResource extends EntityResource<AuthPolicy> {
      */
     @Override
     protected void checkWrite(RequestContext request, @Nullable AuthPolicy before, @Nullable AuthPolicy after) {
+        if (after != null) {
+            after.extJwt().allowedSigners().forEach(signer -> checkExists(SIGNERS, signer));
+            checkExists(SIGNER, after.secondary().requiredSigner());
+        }
         Caller caller = request.requireCaller();
         if (before == null || caller.admin()) {
             return;
@@ -150,7 +154,7 @@ public final class AuthPolicyResource extends EntityResource<AuthPolicy> {
                                         .map(ExternalJwtSignerId::value)
                                         .toList())
                                 .stream()
-                                .map(signer -> signer(SIGNERS, signer))
+                                .map(signer -> Fields.id(SIGNERS, signer, ExternalJwtSignerId::new))
                                 .toList()))
                 .secondary(new AuthPolicy.SecondFactors(
                         fields.requiredBool(TOTP, policy -> policy.secondary().totp()), requiredSigner(fields)))
@@ -176,9 +180,9 @@ public final class AuthPolicyResource extends EntityResource<AuthPolicy> {
         return (int) Math.min(Integer.MAX_VALUE, Math.max(0, count));
     }
 
-    private @Nullable ExternalJwtSignerId requiredSigner(Fields<AuthPolicy> fields) {
+    private static @Nullable ExternalJwtSignerId requiredSigner(Fields<AuthPolicy> fields) {
         String signer = fields.nullableText(SIGNER, AuthPolicyResource::requiredSigner);
-        return signer == null ? null : signer(SIGNER, signer);
+        return signer == null ? null : Fields.id(SIGNER, signer, ExternalJwtSignerId::new);
     }
 
     private static @Nullable String requiredSigner(AuthPolicy policy) {
@@ -186,11 +190,9 @@ public final class AuthPolicyResource extends EntityResource<AuthPolicy> {
         return signer == null ? null : signer.value();
     }
 
-    private ExternalJwtSignerId signer(String field, String text) {
-        ExternalJwtSignerId id = Fields.id(field, text, ExternalJwtSignerId::new);
-        if (context.model().view().get(ExternalJwtSigners.TYPE, id).isEmpty()) {
-            throw ApiErrors.notFound().because(field, "no external JWT signer has this id", text);
+    private void checkExists(String field, @Nullable ExternalJwtSignerId id) {
+        if (id != null && context.model().view().get(ExternalJwtSigners.TYPE, id).isEmpty()) {
+            throw ApiErrors.notFound().because(field, "no external JWT signer has this id", id.value());
         }
-        return id;
     }
 }

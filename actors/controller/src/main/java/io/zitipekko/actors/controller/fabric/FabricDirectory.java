@@ -1,5 +1,8 @@
 package io.zitipekko.actors.controller.fabric;
 
+import java.time.Instant;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.controller.fabric.control.tap.ControlTaps;
 import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
@@ -50,6 +53,9 @@ public interface FabricDirectory {
 
     /** All circuits, those of other controllers included, ordered by id. */
     List<CircuitStatus> circuits();
+
+    /** The circuits of all controllers that would be closed if the model had this state. */
+    List<LostCircuit> circuitsLostIn(ModelView view, Instant now);
 
     Optional<TerminatorStatus> terminator(TerminatorId id);
 

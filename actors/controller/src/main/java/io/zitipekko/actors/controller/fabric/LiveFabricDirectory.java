@@ -1,5 +1,9 @@
 package io.zitipekko.actors.controller.fabric;
 
+import io.zitipekko.actors.controller.fabric.circuit.CircuitAccess;
+import java.time.Instant;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.controller.status.LostCircuit;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.FabricDirectory.Inspection;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;
@@ -138,6 +142,21 @@ final class LiveFabricDirectory implements FabricDirectory {
         state.circuits().open().forEach(status -> all.put(status.id(), status));
         return all.values().stream()
                 .sorted(Comparator.comparing(c -> c.id().value()))
+                .toList();
+    }
+
+    @Override
+    public List<LostCircuit> circuitsLostIn(ModelView view, Instant now) {
+        Map<String, CircuitUpdate> all = new HashMap<>();
+        state.others().circuits().all().forEach(circuit -> all.put(circuit.id(), circuit));
+        state.circuits().toUpdates(state.cluster().self()).forEach(circuit -> all.put(circuit.id(), circuit));
+        return all.values().stream()
+                .flatMap(circuit -> CircuitAccess.lost(circuit, view, now)
+                        .map(reason -> new LostCircuit(
+                                Optional.ofNullable(circuit.dialer()).map(IdentityId::new),
+                                new ServiceId(circuit.service()),
+                                reason))
+                        .stream())
                 .toList();
     }
 

@@ -61,6 +61,15 @@ public final class ModelState implements ModelView {
         return new ModelState(timelineId, newIndex, tables, allowed);
     }
 
+    /** Like {@link #with}, for a caller that already has the entities with these changes. */
+    public ModelState decided(List<Change> changes, EntityTables result) {
+        IncrementalPolicyIndex allowed = policies;
+        for (Change change : changes) {
+            allowed = allowed.with(change);
+        }
+        return new ModelState(timelineId, index + 1, result, allowed);
+    }
+
     /** The entities, for the writer. */
     public EntityTables entities() {
         return entities;

@@ -28,6 +28,14 @@ public final class CircuitAccess {
                 .or(() -> circuit.ends().flatMap(end -> hostLost(end, circuit.dial(), view, now)));
     }
 
+    /** The same for an open circuit of any controller. */
+    public static Optional<String> lost(CircuitUpdate circuit, ModelView view, Instant now) {
+        return circuit.toDial(view)
+                .map(dial -> dialerLost(dial, new RouterId(circuit.nodes().get(0)), view, now)
+                        .or(() -> hostLost(new CircuitTable.Ends(circuit.toPlan(), circuit.hostedBy()), dial, view, now)))
+                .orElse(Optional.of("its service was deleted"));
+    }
+
     private static Optional<String> dialerLost(CircuitDial dial, RouterId ingress, ModelView view, Instant now) {
         ServiceId service = dial.service().id();
         if (view.get(Services.TYPE, service).isEmpty()) {

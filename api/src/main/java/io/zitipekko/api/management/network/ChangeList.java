@@ -1,0 +1,170 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.api.entity.Shapes;
+import io.zitipekko.api.http.Json;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The changes of a plan as a file would show them: by name, with the fields that differ, and in short form where it fits. */
+final class ChangeList {
+    private static final int FIRST = 100;
+    private static final List<String> ACTIONS = List.of("delete", "update", "create");
+
+    private final Sections sections;
+    private final EntityForms forms;
+    private final Entities before;
+    private final Exposures exposedBefore;
+    private final Entities after;
+
+    /** One side is null for a new or deleted entity. */
+    private record Item(@Nullable Stored<?> was, @Nullable Stored<?> is) {
+        Stored<?> either() {
+            return Objects.requireNonNull(is == null ? was : is);
+        }
+
+        String action() {
+            return actionOf(was, is);
+        }
+    }
+
+    ChangeList(Sections sections, EntityForms forms, Entities before, Exposures exposedBefore, Entities after) {
+        this.sections = sections;
+        this.forms = forms;
+        this.before = before;
+        this.exposedBefore = exposedBefore;
+        this.after = after;
+    }
+
+    private static String actionOf(@Nullable Object was, @Nullable Object is) {
+        return was == null ? "create" : is == null ? "delete" : "update";
+    }
+
+    /** Deletions come first, so that a shortened list has them. */
+    void addTo(ObjectNode report, List<Change> outcomes, boolean all) {
+        Map<EntityType<?>, Set<EntityId>> touched = new HashMap<>();
+        outcomes.forEach(change -> touched.computeIfAbsent(change.type(), first -> new LinkedHashSet<>()).add(change.id()));
+        Map<String, List<Item>> byAction = new HashMap<>();
+        for (Section<?> section : sections.all()) {
+            for (EntityId id : touched.getOrDefault(section.type(), Set.of())) {
+                item(section, id).ifPresent(item -> byAction.computeIfAbsent(item.action(), first -> new ArrayList<>()).add(item));
+            }
+        }
+        ObjectNode counts = report.putObject("counts");
+        ACTIONS.forEach(action -> counts.put(action, byAction.getOrDefault(action, List.of()).size()));
+        list(report, ACTIONS.stream().flatMap(action -> byAction.getOrDefault(action, List.of()).stream()).toList(), all);
+    }
+
+    private <E extends Entity> Optional<Item> item(Section<E> section, EntityId id) {
+        Stored<E> was = before.get(section.type(), id).map(entity -> new Stored<>(section, entity)).orElse(null);
+        Stored<E> is = after.get(section.type(), id).map(entity -> new Stored<>(section, entity)).orElse(null);
+        Entity either = is != null ? is.entity() : was != null ? was.entity() : null;
+        // The identity and the policy of a router's tunneler come and go with it.
+        boolean implied = either == null
+                || either instanceof EdgeRouterPolicy && either.meta().system()
+                || (was == null || is == null) && either instanceof Identity twin && twin.type().equals(Identities.TYPE_ROUTER);
+        return implied ? Optional.empty() : Optional.of(new Item(was, is));
+    }
+
+    private void list(ObjectNode report, List<Item> items, boolean all) {
+        Exposures exposedAfter = items.isEmpty() ? exposedBefore : new Exposures(sections, forms, after);
+        ArrayNode changes = report.putArray("changes");
+        Map<String, Boolean> inShortForm = new HashMap<>();
+        int unlisted = 0;
+        for (Item item : items) {
+            String service = Ownership.exposed(item.either().entity());
+            if (service != null && inShortForm.getOrDefault(service, false)) {
+                continue;
+            }
+            if (!all && changes.size() >= FIRST) {
+                unlisted++;
+            } else if (service == null || !inShortForm.computeIfAbsent(service, first -> addShortForm(changes, first, exposedAfter))) {
+                add(changes, item.either().section().noun(), item.either().name(),
+                        item.was() == null ? null : item.was().written(forms, before),
+                        item.is() == null ? null : item.is().written(forms, after));
+            }
+        }
+        report.put("unlisted", unlisted);
+    }
+
+    private boolean addShortForm(ArrayNode changes, String service, Exposures exposedAfter) {
+        Optional<ObjectNode> was = exposedBefore.shortForm(service);
+        Optional<ObjectNode> is = exposedAfter.shortForm(service);
+        boolean fits = (was.isPresent() || exposedBefore.partsOf(service).isEmpty())
+                && (is.isPresent() || exposedAfter.partsOf(service).isEmpty());
+        if (fits) {
+            add(changes, "expose", service, was.orElse(null), is.orElse(null));
+        }
+        return fits;
+    }
+
+    private static void add(ArrayNode changes, String kind, String name, @Nullable ObjectNode was, @Nullable ObjectNode is) {
+        ObjectNode fields = changes.addObject().put("action", actionOf(was, is)).put("kind", kind).put("name", name).putObject("fields");
+        if (is != null) {
+            compare(fields, "", was == null ? Json.object() : was, is);
+        }
+    }
+
+    /** Goes into nested maps, so that one changed value of a config does not show all others. */
+    private static void compare(ObjectNode fields, String prefix, JsonNode was, JsonNode is) {
+        Set<String> keys = new LinkedHashSet<>();
+        Stream.of(is, was).forEach(side -> side.fieldNames().forEachRemaining(keys::add));
+        for (String key : keys) {
+            JsonNode from = was.path(key);
+            JsonNode to = is.path(key);
+            if (from.isObject() && to.isObject()) {
+                compare(fields, prefix + key + ".", from, to);
+            } else if (!EntityForms.same(from, to)) {
+                ObjectNode field = fields.putObject(prefix + key);
+                field.set("from", from.isMissingNode() ? null : from);
+                field.set("to", to.isMissingNode() ? null : to);
+            }
+        }
+    }
+
+    /** How clients reach a service, and which of its hosts have yet to enroll. */
+    static ObjectNode reach(Exposure exposure, ModelView view) {
+        ObjectNode out = Json.object().put("target", exposure.target().toString());
+        out.set("addresses", Shapes.texts(exposure.addresses()));
+        out.set("ports", Shapes.texts(exposure.ports()));
+        view.find(Services.TYPE, Services.BY_NAME, exposure.service()).ifPresent(service -> {
+            out.set("unenrolledHosts", names(view, service, PolicyType.BIND, host -> host.type().equals(Identities.TYPE_DEFAULT)
+                    && view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, host.id()).isEmpty()));
+            out.set("clients", names(view, service, PolicyType.DIAL, client -> true));
+        });
+        return out;
+    }
+
+    private static ArrayNode names(ModelView view, Service service, PolicyType type, Predicate<Identity> wanted) {
+        return Shapes.texts(view.policies().identities(service.id(), type).stream()
+                .flatMap(id -> view.get(Identities.TYPE, id).stream())
+                .filter(wanted)
+                .limit(5)
+                .map(Identity::name)
+                .toList());
+    }
+}

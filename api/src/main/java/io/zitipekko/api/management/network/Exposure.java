@@ -1,0 +1,141 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.api.entity.Shapes;
+import io.zitipekko.api.http.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A service in short form, and the ordinary entities that it stands for. A new key needs an entry in the schema, its effect
+ * in {@link #parts}, and the reverse in {@link Exposures}.
+ *
+ * @param fields checked by their {@link Shape}
+ * @param addresses under which clients reach the service
+ * @param ports that clients use
+ */
+record Exposure(String service, ObjectNode fields, Target target, List<String> addresses, List<Target.Ports> ports) {
+    static final Shape SHAPE = Shape.FILE.member(NetworkFile.EXPOSE).member("");
+    static final String INTERCEPT = ".intercept";
+    static final String HOST = ".host";
+    static final String BIND = ".bind";
+    static final String DIAL = ".dial";
+    static final String ROUTERS = ".routers";
+
+    /** The most entities that one service has. */
+    static final int PARTS = 7;
+
+    static Place place(String service) {
+        return Place.FILE.key(NetworkFile.EXPOSE).key(service);
+    }
+
+    /** Empty if the short form has a mistake. */
+    static Optional<Exposure> read(String service, JsonNode given, Findings findings) {
+        Place at = place(service);
+        int before = findings.count();
+        if (!(SHAPE.checked(given.isNull() ? Json.object() : given, at, findings) instanceof ObjectNode fields) || !fields.has("to")) {
+            return Optional.empty();
+        }
+        String key = "to";
+        try {
+            Target target = Target.parse(fields.path(key).asText());
+            key = "port";
+            List<Target.Ports> ports = ports(fields.path(key), target);
+            key = "name";
+            List<String> addresses = addresses(service, texts(fields.path(key)), target);
+            return findings.count() == before
+                    ? Optional.of(new Exposure(service, fields, target, addresses, ports))
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            findings.problem(at.key(key), String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private static List<Target.Ports> ports(JsonNode port, Target target) {
+        if (port.isMissingNode()) {
+            return target.ports();
+        }
+        if (!target.hasOnePort() || !port.canConvertToInt()) {
+            throw new IllegalArgumentException(port + " (expected: 1 to 65535, and a target with a single port)");
+        }
+        return List.of(new Target.Ports(port.asInt(), port.asInt()));
+    }
+
+    private static List<String> addresses(String service, List<String> names, Target target) {
+        if (target.hasManyAddresses() && !names.isEmpty()) {
+            throw new IllegalArgumentException("clients reach " + target.address() + " under its own addresses: remove the name");
+        }
+        List<String> addresses = names.isEmpty() ? List.of(usualAddress(service, target)) : names;
+        addresses.forEach(Target::checkAddress);
+        return addresses.stream().distinct().toList();
+    }
+
+    static String usualAddress(String service, Target target) {
+        return target.hasManyAddresses() ? target.address() : service.toLowerCase(Locale.ROOT) + ".ziti";
+    }
+
+    List<String> list(String key) {
+        return texts(fields.has(key) ? fields.path(key) : Objects.requireNonNull(SHAPE.member(key).fallback(), key));
+    }
+
+    private static List<String> texts(JsonNode list) {
+        List<String> texts = new ArrayList<>(list.size());
+        list.forEach(text -> texts.add(text.asText()));
+        return texts;
+    }
+
+    List<Entry> parts() {
+        List<String> self = List.of("@" + service);
+        List<String> configs = new ArrayList<>(List.of("@" + service + INTERCEPT, "@" + service + HOST));
+        configs.addAll(list("configs"));
+        ObjectNode intercept = Json.object();
+        intercept.set("protocols", Shapes.texts(target.protocols()));
+        intercept.set("addresses", Shapes.texts(addresses));
+        intercept.set("portRanges", Target.json(ports));
+
+        List<Entry> parts = new ArrayList<>(PARTS);
+        parts.add(config(INTERCEPT, "intercept.v1", intercept));
+        parts.add(config(HOST, "host.v1", target.hostConfig()));
+        parts.add(part(Sections.SERVICES, "",
+                lists(Map.of("configs", configs, "roleAttributes", list("roleAttributes"))),
+                Map.of("configs", "configs", "roleAttributes", "roleAttributes")));
+        parts.add(part(Sections.SERVICE_POLICIES, BIND,
+                lists(Map.of("identityRoles", list("on"), "serviceRoles", self)).put("type", "Bind"),
+                Map.of("identityRoles", "on")));
+        parts.add(part(Sections.SERVICE_POLICIES, DIAL,
+                lists(Map.of("identityRoles", list("allow"), "serviceRoles", self, "postureCheckRoles", list("posture"))).put("type", "Dial"),
+                Map.of("identityRoles", "allow", "postureCheckRoles", "posture")));
+        List<String> via = list("via");
+        if (!via.isEmpty()) {
+            List<String> users = new ArrayList<>(list("on"));
+            users.addAll(list("allow"));
+            Map<String, String> sources = Map.of("edgeRouterRoles", "via");
+            parts.add(part(Sections.ROUTER_POLICIES, ROUTERS,
+                    lists(Map.of("identityRoles", users.contains(RoleExpression.ALL) ? List.of(RoleExpression.ALL) : users, "edgeRouterRoles", via)),
+                    sources));
+            parts.add(part(Sections.SERVICE_ROUTER_POLICIES, ROUTERS, lists(Map.of("serviceRoles", self, "edgeRouterRoles", via)), sources));
+        }
+        return parts;
+    }
+
+    private Entry config(String suffix, String type, ObjectNode data) {
+        return part(Sections.CONFIGS, suffix, Json.object().put("configType", type).set("data", data), Map.of());
+    }
+
+    private Entry part(String section, String suffix, ObjectNode values, Map<String, String> sources) {
+        return new Entry(section, service + suffix, values, place(service), false, service, sources);
+    }
+
+    private static ObjectNode lists(Map<String, List<String>> lists) {
+        ObjectNode out = Json.object();
+        lists.forEach((key, texts) -> out.set(key, Shapes.texts(texts)));
+        return out;
+    }
+}

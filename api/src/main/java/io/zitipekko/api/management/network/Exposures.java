@@ -1,0 +1,123 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.entity.Config;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.EdgeRouterPolicies;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.api.entity.Shapes;
+import io.zitipekko.api.http.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The services of one state that were made from a short form. Only their entities are stored, so the short form is derived from these. */
+final class Exposures {
+    private final Sections sections;
+    private final EntityForms forms;
+    private final Entities entities;
+    private final Map<String, List<Stored<?>>> parts = new TreeMap<>();
+
+    Exposures(Sections sections, EntityForms forms, Entities entities) {
+        this.sections = sections;
+        this.forms = forms;
+        this.entities = entities;
+        Stored.all(sections, entities).forEach(stored -> {
+            String service = Ownership.exposed(stored.entity());
+            if (service != null) {
+                parts.computeIfAbsent(service, first -> new ArrayList<>(Exposure.PARTS)).add(stored);
+            }
+        });
+    }
+
+    Set<String> services() {
+        return parts.keySet();
+    }
+
+    List<Stored<?>> partsOf(String service) {
+        return parts.getOrDefault(service, List.of());
+    }
+
+    /** The short form that gives exactly the stored entities. Empty if there is none, because someone has changed them in another way. */
+    Optional<ObjectNode> shortForm(String service) {
+        Findings none = new Findings(false);
+        References references = new References(sections, () -> entities, none, (section, name) -> false);
+        return derived(service).filter(fields -> Exposure.read(service, fields, none)
+                .map(Exposure::parts)
+                .filter(wanted -> wanted.size() == partsOf(service).size()
+                        && wanted.stream().allMatch(part -> isStored(sections.get(part.section()), part, references)))
+                .isPresent());
+    }
+
+    private <E extends Entity> boolean isStored(Section<E> section, Entry part, References references) {
+        return section.find(entities, part.name())
+                .filter(stored -> forms.body(part, stored, null, references)
+                        .filter(body -> forms.leavesAsIs(section, body, stored, entities))
+                        .isPresent())
+                .isPresent();
+    }
+
+    private Optional<ObjectNode> derived(String name) {
+        Service service = entities.find(Services.TYPE, Services.BY_NAME, name).orElse(null);
+        Config host = entities.find(Configs.TYPE, Configs.BY_NAME, name + Exposure.HOST).orElse(null);
+        Config intercept = entities.find(Configs.TYPE, Configs.BY_NAME, name + Exposure.INTERCEPT).orElse(null);
+        ServicePolicy bind = entities.find(ServicePolicies.TYPE, ServicePolicies.BY_NAME, name + Exposure.BIND).orElse(null);
+        ServicePolicy dial = entities.find(ServicePolicies.TYPE, ServicePolicies.BY_NAME, name + Exposure.DIAL).orElse(null);
+        if (service == null || host == null || intercept == null || bind == null || dial == null) {
+            return Optional.empty();
+        }
+        Target target;
+        try {
+            target = Target.of(host.data());
+        } catch (IllegalArgumentException changedByHand) {
+            return Optional.empty();
+        }
+        ObjectNode out = Json.object();
+        out.set("on", brief(names(Sections.IDENTITIES, bind.identityRoles())));
+        out.put("to", target.toString());
+        set(out, "allow", names(Sections.IDENTITIES, dial.identityRoles()));
+        List<String> addresses = intercept.data().path("addresses").valueStream().map(JsonNode::asText).toList();
+        set(out, "name", addresses.equals(List.of(Exposure.usualAddress(name, target))) ? List.of() : addresses);
+        int port = intercept.data().path("portRanges").path(0).path("low").asInt();
+        if (target.hasOnePort() && port != target.ports().get(0).low()) {
+            out.put("port", port);
+        }
+        set(out, "via", entities.find(EdgeRouterPolicies.TYPE, EdgeRouterPolicies.BY_NAME, name + Exposure.ROUTERS)
+                .map(policy -> names(Sections.ROUTERS, policy.edgeRouterRoles()))
+                .orElse(List.of()));
+        set(out, "posture", names(Sections.POSTURE_CHECKS, dial.postureCheckRoles()));
+        set(out, "roleAttributes", List.copyOf(service.roleAttributes()));
+        set(out, "configs", service.configs().stream()
+                .filter(id -> !id.equals(host.id()) && !id.equals(intercept.id()))
+                .map(id -> References.written(sections.get(Sections.CONFIGS).nameOf(entities, id.value())))
+                .toList());
+        return Optional.of(out);
+    }
+
+    private List<String> names(String section, List<String> roles) {
+        return roles.stream()
+                .map(role -> role.startsWith("@") ? References.written(sections.get(section).nameOf(entities, role.substring(1))) : role)
+                .sorted()
+                .toList();
+    }
+
+    private static void set(ObjectNode out, String key, List<String> values) {
+        if (!Shapes.texts(values).equals(Exposure.SHAPE.member(key).fallback())) {
+            out.set(key, brief(values));
+        }
+    }
+
+    private static JsonNode brief(List<String> values) {
+        return values.size() == 1 ? TextNode.valueOf(values.get(0)) : Shapes.texts(values);
+    }
+}

@@ -1,0 +1,76 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.AuthPolicy;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.api.management.entity.Reading;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Writes the network as a file, sorted by name. Leaves out what every controller has by itself. */
+final class NetworkExport {
+    private final Sections sections;
+    private final EntityForms forms;
+    private final ModelView view;
+
+    NetworkExport(Sections sections, Reading reading) {
+        this.sections = sections;
+        this.forms = new EntityForms(sections, reading);
+        this.view = reading.view();
+    }
+
+    ObjectNode file() {
+        Map<String, Map<String, JsonNode>> content = new HashMap<>();
+        Map<String, JsonNode> shortForms = content.computeIfAbsent(NetworkFile.EXPOSE, first -> new TreeMap<>());
+        Exposures exposures = new Exposures(sections, forms, view);
+        exposures.services().forEach(service -> exposures.shortForm(service).ifPresent(form -> shortForms.put(service, form)));
+        Stored.all(sections, view).forEach(stored -> {
+            String exposed = Ownership.exposed(stored.entity());
+            if (exposed == null || !shortForms.containsKey(exposed)) {
+                ObjectNode fields = stored.written(forms, view);
+                if (!isImplied(stored.entity(), fields)) {
+                    content.computeIfAbsent(stored.section().key(), first -> new TreeMap<>()).put(stored.name(), fields);
+                }
+            }
+        });
+        ObjectNode file = Json.object();
+        for (String key : Shape.FILE.keys()) {
+            Map<String, JsonNode> section = content.getOrDefault(key, Map.of());
+            if (!section.isEmpty()) {
+                file.putObject(key).setAll(section);
+            }
+        }
+        return file;
+    }
+
+    private static boolean isImplied(Entity entity, ObjectNode fields) {
+        if (entity instanceof Identity identity) {
+            return identity.defaultAdmin() ? fields.size() == 1 : identity.type().equals(Identities.TYPE_ROUTER) && fields.isEmpty();
+        }
+        Entity.Meta meta = entity.meta();
+        return meta.system() && !(entity instanceof AuthPolicy && meta.updatedAt().isAfter(meta.createdAt()));
+    }
+
+    /** The format of {@code ziti ops export}: lists, with every field. */
+    ObjectNode fileForOpenZiti() {
+        ObjectNode file = Json.object();
+        sections.all().forEach(section -> file.set(section.key(), list(section)));
+        return file;
+    }
+
+    private <E extends Entity> ArrayNode list(Section<E> section) {
+        return Json.array().addAll(view.all(section.type()).stream()
+                .filter(entity -> Section.isOfEdge(entity) && !entity.meta().system())
+                .sorted(Comparator.comparing(section.name()))
+                .map(entity -> forms.writtenForOpenZiti(section, entity, view))
+                .toList());
+    }
+}

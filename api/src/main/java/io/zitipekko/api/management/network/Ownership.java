@@ -1,0 +1,50 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.api.http.Json;
+import org.jspecify.annotations.Nullable;
+
+/** The two tags that tell what has created an entity. They decide what {@code --prune} and {@code unexpose} may delete. */
+final class Ownership {
+    /** The {@code name} of the file that has created the entity. */
+    static final String FILE = "networkFile";
+
+    /** The service in short form that the entity is a part of. */
+    static final String EXPOSED = "exposedService";
+
+    private Ownership() {}
+
+    static @Nullable String file(Entity entity) {
+        return entity.meta().tags().get(FILE) instanceof String name ? name : null;
+    }
+
+    static @Nullable String exposed(Entity entity) {
+        return entity.meta().tags().get(EXPOSED) instanceof String name ? name : null;
+    }
+
+    /**
+     * The tags of an entry with these two. A file never takes over an entity that exists.
+     *
+     * @param creator the file that owns the entity if it is new
+     */
+    static ObjectNode tags(Entry entry, @Nullable Entity before, @Nullable String creator) {
+        ObjectNode tags = Json.object();
+        entry.fields().path("tags").properties().forEach(tag -> tags.set(tag.getKey(), tag.getValue()));
+        set(tags, FILE, before == null ? creator : file(before));
+        if (entry.exposed() != null) {
+            set(tags, EXPOSED, entry.exposed());
+        } else if (before != null) {
+            set(tags, EXPOSED, exposed(before));
+        }
+        return tags;
+    }
+
+    private static void set(ObjectNode tags, String key, @Nullable String value) {
+        if (value == null) {
+            tags.remove(key);
+        } else {
+            tags.put(key, value);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.zitipekko.api.management.network;
+
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.id.EntityId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+
+/** Finds the entities that a file names, and reports the names that lead nowhere. */
+final class References {
+    private final Sections sections;
+    private final Supplier<Entities> entities;
+    private final Findings findings;
+    private final BiPredicate<String, String> broken;
+    private final Set<EntityId> leaving = new HashSet<>();
+    private final Map<String, String> identityAliases = new HashMap<>();
+    private int failures;
+
+    /** @param broken whether a mistake was already reported for this section and name */
+    References(Sections sections, Supplier<Entities> entities, Findings findings, BiPredicate<String, String> broken) {
+        this.sections = sections;
+        this.entities = entities;
+        this.findings = findings;
+        this.broken = broken;
+    }
+
+    /** A name as a file has it. The {@code @} is needed only if the name itself starts like a role. */
+    static String written(String name) {
+        return name.startsWith("@") || name.startsWith("#") ? "@" + name : name;
+    }
+
+    /** Notes an entity that will be deleted. The model would silently drop a reference to it. */
+    void leaves(EntityId id) {
+        leaving.add(id);
+    }
+
+    boolean isLeaving(EntityId id) {
+        return leaving.contains(id);
+    }
+
+    void aliasIdentity(String name, EntityId id) {
+        identityAliases.put(name, id.value());
+    }
+
+    /** Grows with each name that leads nowhere. */
+    int failures() {
+        return failures;
+    }
+
+    /** A role for the REST API: {@code #attribute} or {@code @id}. */
+    String role(String section, String written, Place at) {
+        return written.startsWith("#") ? written : "@" + id(section, written, at);
+    }
+
+    /** @return the text itself if it names nothing */
+    String id(String sectionKey, String written, Place at) {
+        Section<?> section = sections.get(sectionKey);
+        String name = written.startsWith("@") ? written.substring(1) : written;
+        Optional<? extends Entity> found = section.find(entities.get(), name);
+        if (found.isEmpty() && sectionKey.equals(Sections.CONFIGS)) {
+            // OpenZiti's export leaves the ids in a router's configs.
+            found = section.get(entities.get(), written);
+        }
+        if (found.isPresent() && !isLeaving(found.get().id())) {
+            return found.get().id().value();
+        }
+        if (sectionKey.equals(Sections.IDENTITIES) && identityAliases.containsKey(name)) {
+            return identityAliases.getOrDefault(name, name);
+        }
+        failures++;
+        if (found.isPresent()) {
+            findings.problem(at, section.noun() + " '" + name + "' would be deleted: declare it again, or do not refer to it");
+        } else if (!broken.test(sectionKey, name)) {
+            findings.problem(at, missing(section, name));
+        }
+        return written;
+    }
+
+    private String missing(Section<?> section, String name) {
+        boolean identity = section.key().equals(Sections.IDENTITIES);
+        if (identity && sections.get(Sections.ROUTERS).find(entities.get(), name).isPresent()) {
+            return "router '" + name + "' has no tunneler: enable it with 'edge update edge-router " + name
+                    + " --tunneler-enabled', or with isTunnelerEnabled in the file";
+        }
+        String none = "no " + section.noun() + " is named '" + name + "'";
+        if (section.hasAttribute(entities.get(), name)) {
+            return none + ": for the role attribute, write '#" + name + "'";
+        }
+        return identity ? none + ": create it with 'invite " + name + "', or under identities in a network file" : none;
+    }
+}

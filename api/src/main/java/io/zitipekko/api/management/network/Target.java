@@ -1,0 +1,174 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.api.entity.Shapes;
+import io.zitipekko.api.http.Json;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Where the hosts of a service connect to: the {@code to} of its short form.
+ *
+ * @param address a host, a subnet or a wildcard domain
+ */
+record Target(List<String> protocols, String address, List<Ports> ports) {
+    private static final String PORTS = "\\d{1,5}(?:-\\d{1,5})?(?:,\\d{1,5}(?:-\\d{1,5})?){0,99}";
+    private static final String NAME = "[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]{0,252}";
+    private static final Pattern FORM = Pattern.compile("(?:(?<protocol>(?i:tcp|udp|tcp\\+udp)):)?(?:(?<own>" + PORTS
+            + ")|(?:\\[(?<v6>[\\p{XDigit}:.]+(?:/\\d{1,3})?)]|(?<other>[\\p{XDigit}:.]+/\\d{1,3}|(?:\\*\\.)?" + NAME
+            + "))(?::(?<ports>" + PORTS + "))?)");
+    private static final Pattern HOST_NAME = Pattern.compile("(?:\\*\\.)?" + NAME);
+    private static final Pattern DIGITS_AND_DOTS = Pattern.compile("[\\d.]+");
+    private static final Pattern IPV4 = Pattern.compile("(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(?:\\.(?!$)|$)){4}");
+    private static final List<String> TCP = List.of("tcp");
+    private static final List<String> BOTH = List.of("tcp", "udp");
+    private static final List<Ports> ALL_PORTS = List.of(new Ports(1, 65_535));
+
+    /** A range of ports, with both ends. */
+    record Ports(int low, int high) {
+        Ports {
+            if (low < 1 || high > 65_535 || low > high) {
+                throw new IllegalArgumentException((low == high ? "port " + low : "ports " + low + "-" + high)
+                        + " (expected: 1 to 65535, the lower one first)");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return low == high ? Integer.toString(low) : low + "-" + high;
+        }
+    }
+
+    /** @throws IllegalArgumentException with a message for people */
+    static Target parse(String text) {
+        Matcher form = FORM.matcher(text);
+        if (!form.matches()) {
+            throw new IllegalArgumentException("'" + text
+                    + "' (expected: e.g. 5432, 10.0.0.5:5432, udp:10.0.0.2:53, nas.lan:8000-8100, [::1]:80 or 10.0.0.0/24)");
+        }
+        boolean own = form.group("own") != null;
+        String address = own ? "127.0.0.1" : Objects.requireNonNullElse(form.group("v6"), form.group("other"));
+        String ports = form.group(own ? "own" : "ports");
+        checkAddress(address);
+        if (ports == null && !isMany(address)) {
+            throw new IllegalArgumentException("'" + text + "' has no port (expected: e.g. " + text + ":443)");
+        }
+        String protocol = form.group("protocol");
+        return new Target(
+                protocol != null ? List.of(protocol.toLowerCase(Locale.ROOT).split("\\+")) : ports == null ? BOTH : TCP,
+                address,
+                ports == null ? ALL_PORTS : Stream.of(ports.split(",")).map(Target::range).toList());
+    }
+
+    private static Ports range(String text) {
+        int dash = text.indexOf('-');
+        return new Ports(Integer.parseInt(dash < 0 ? text : text.substring(0, dash)), Integer.parseInt(text.substring(dash + 1)));
+    }
+
+    /** @throws IllegalArgumentException if the text is no DNS name, wildcard domain, IP address or subnet */
+    static void checkAddress(String text) {
+        int slash = text.indexOf('/');
+        String host = slash < 0 ? text : text.substring(0, slash);
+        if (slash < 0 && !host.contains(":") && !DIGITS_AND_DOTS.matcher(host).matches()) {
+            if (!HOST_NAME.matcher(host).matches()) {
+                throw new IllegalArgumentException("'" + text + "' is not a DNS name");
+            }
+            return;
+        }
+        byte[] address = literal(host);
+        if (slash >= 0) {
+            String length = text.substring(slash + 1);
+            int hostBits = length.matches("\\d{1,3}") ? address.length * Byte.SIZE - Integer.parseInt(length) : -1;
+            int lowest = new BigInteger(1, address).getLowestSetBit();
+            if (hostBits < 0 || lowest >= 0 && lowest < hostBits) {
+                throw new IllegalArgumentException("'" + text + "' is not a subnet (expected: its first address, e.g. 10.0.0.0/24)");
+            }
+        }
+    }
+
+    /** The JDK looks up neither a valid IPv4 address nor a text in brackets. */
+    private static byte[] literal(String host) {
+        try {
+            return InetAddress.getByName(IPV4.matcher(host).matches() ? host : "[" + host + "]").getAddress();
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException("'" + host + "' is not an IP address", e);
+        }
+    }
+
+    private static boolean isMany(String address) {
+        return address.contains("/") || address.startsWith("*");
+    }
+
+    /** Whether clients choose the address. */
+    boolean hasManyAddresses() {
+        return isMany(address);
+    }
+
+    boolean hasOnePort() {
+        return ports.size() == 1 && ports.get(0).low() == ports.get(0).high();
+    }
+
+    /** The data of a {@code host.v1} config. */
+    ObjectNode hostConfig() {
+        ObjectNode data = Json.object();
+        if (protocols.size() == 1) {
+            data.put("protocol", protocols.get(0));
+        } else {
+            data.put("forwardProtocol", true).set("allowedProtocols", Shapes.texts(protocols));
+        }
+        if (hasManyAddresses()) {
+            data.put("forwardAddress", true).putArray("allowedAddresses").add(address);
+        } else {
+            data.put("address", address);
+        }
+        if (hasOnePort()) {
+            data.put("port", ports.get(0).low());
+        } else {
+            data.put("forwardPort", true).set("allowedPortRanges", json(ports));
+        }
+        return data;
+    }
+
+    static ArrayNode json(List<Ports> ranges) {
+        ArrayNode out = Json.array();
+        ranges.forEach(range -> out.addObject().put("low", range.low()).put("high", range.high()));
+        return out;
+    }
+
+    /**
+     * The reverse of {@link #hostConfig}. Ignores whatever else the config has.
+     *
+     * @throws IllegalArgumentException if a port is not valid here
+     */
+    static Target of(JsonNode host) {
+        int port = host.path("port").asInt();
+        return new Target(
+                host.has("protocol")
+                        ? List.of(host.path("protocol").asText())
+                        : host.path("allowedProtocols").valueStream().map(JsonNode::asText).toList(),
+                (host.has("address") ? host.path("address") : host.path("allowedAddresses").path(0)).asText(),
+                host.has("port")
+                        ? List.of(new Ports(port, port))
+                        : host.path("allowedPortRanges").valueStream()
+                                .map(range -> new Ports(range.path("low").asInt(), range.path("high").asInt()))
+                                .toList());
+    }
+
+    @Override
+    public String toString() {
+        boolean whole = hasManyAddresses() && ports.equals(ALL_PORTS);
+        return (protocols.equals(whole ? BOTH : TCP) ? "" : String.join("+", protocols) + ":")
+                + (address.contains(":") && !hasManyAddresses() ? "[" + address + "]" : address)
+                + (whole ? "" : ports.stream().map(Ports::toString).collect(Collectors.joining(",", ":", "")));
+    }
+}

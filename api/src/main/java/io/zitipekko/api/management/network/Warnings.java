@@ -1,0 +1,67 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.type.EdgeRouterPolicies;
+import io.zitipekko.actors.model.type.Identities;
+import java.util.List;
+
+/** Finds what a valid file probably does not mean. */
+final class Warnings {
+    private final Sections sections;
+    private final Entities entities;
+    private final Findings findings;
+
+    /** @param entities the state after the plan */
+    Warnings(Sections sections, Entities entities, Findings findings) {
+        this.sections = sections;
+        this.entities = entities;
+        this.findings = findings;
+    }
+
+    void check(NetworkFile file, List<Exposure> exposed) {
+        for (Section<?> section : sections.all()) {
+            section.shape().properties().forEach((key, member) -> {
+                String selected = member.note("x-roles");
+                if (selected != null) {
+                    file.entries(section.key()).forEach(entry -> checkRoles(entry, key, sections.get(selected)));
+                }
+            });
+        }
+        file.entries(Sections.IDENTITIES).forEach(this::checkDisabled);
+        boolean restricted = entities.all(EdgeRouterPolicies.TYPE).stream()
+                .anyMatch(policy -> !policy.meta().system() && !policy.edgeRouterRoles().contains(RoleExpression.ALL));
+        for (Exposure exposure : exposed) {
+            Place at = Exposure.place(exposure.service());
+            if (exposure.list("allow").isEmpty()) {
+                findings.warning(at.key("allow"), "is empty, so it allows nobody to dial '" + exposure.service() + "'");
+            }
+            if (exposure.list("on").isEmpty()) {
+                findings.warning(at.key("on"), "is empty, so it allows nobody to host '" + exposure.service() + "'");
+            }
+            if (restricted && !exposure.fields().has("via")) {
+                findings.warning(at.key("via"), "is not set, so clients and hosts may use every router, although other policies of this network choose among them");
+            }
+        }
+    }
+
+    private void checkRoles(Entry entry, String key, Section<?> selected) {
+        for (JsonNode value : entry.fields().path(key)) {
+            String role = value.asText();
+            if (role.startsWith("#") && !role.equals(RoleExpression.ALL) && !selected.hasAttribute(entities, role.substring(1))) {
+                findings.warning(entry.placeOf(key), "'" + role + "' selects nothing: no " + selected.noun()
+                        + " has the role attribute '" + role.substring(1) + "' yet");
+            }
+        }
+    }
+
+    private void checkDisabled(Entry entry) {
+        boolean enabled = entities.find(Identities.TYPE, Identities.BY_NAME, entry.name())
+                .filter(identity -> identity.disabledAt() == null)
+                .isPresent();
+        if (enabled && entry.fields().path("disabled").asBoolean()) {
+            findings.warning(entry.placeOf("disabled"), "identity '" + entry.name() + "' stays enabled: a file cannot disable an identity");
+        }
+    }
+}
