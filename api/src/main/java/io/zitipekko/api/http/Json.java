@@ -107,7 +107,8 @@ public final class Json {
     private static ObjectReader reader(long maxTokens) {
         return MAPPER.reader(new RequestObject.Factory())
                 .with(JsonFactory.builder()
-                        .streamReadConstraints(LIMITS.rebuild().maxTokenCount(maxTokens).build())
+                        .streamReadConstraints(
+                                LIMITS.rebuild().maxTokenCount(maxTokens).build())
                         .build());
     }
 

@@ -1,6 +1,5 @@
 package io.zitipekko.api.management;
 
-import io.zitipekko.api.management.network.NetworkRoutes;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -33,6 +32,7 @@ import io.zitipekko.api.management.identity.IdentityActions;
 import io.zitipekko.api.management.identity.IdentityPosture;
 import io.zitipekko.api.management.identity.IdentityResource;
 import io.zitipekko.api.management.identity.IdentityServiceConfigs;
+import io.zitipekko.api.management.network.NetworkRoutes;
 import io.zitipekko.api.management.policy.EdgeRouterPolicyResource;
 import io.zitipekko.api.management.policy.PostureCheckResource;
 import io.zitipekko.api.management.policy.RoleAttributeLists;

@@ -1,7 +1,5 @@
 package io.zitipekko.api.management;
 
-import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.fabric.OperatorCommand;
 import io.zitipekko.actors.controller.fabric.control.ConnectedRouters;
@@ -11,9 +9,11 @@ import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;

@@ -16,6 +16,10 @@ import io.zitipekko.command.edge.login.SessionOptions;
 import io.zitipekko.command.fleet.FabricCommand;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.logging.ProcessLog;
+import io.zitipekko.command.network.ExportCommand;
+import io.zitipekko.command.network.ExposeCommand;
+import io.zitipekko.command.network.FileCommand;
+import io.zitipekko.command.network.UnexposeCommand;
 import io.zitipekko.command.pki.PkiCommand;
 import io.zitipekko.command.quickstart.QuickstartCommand;
 import io.zitipekko.command.run.ControllerCommand;
@@ -67,6 +71,11 @@ import picocli.CommandLine.Command;
     PingCommand.class,
     StatusCommand.class,
     AgentCommand.class,
+    ExposeCommand.class,
+    UnexposeCommand.class,
+    ExportCommand.class,
+    FileCommand.Plan.class,
+    FileCommand.Apply.class,
     OpsCommand.class,
     BenchCommand.class,
     CompletionCommand.class,

@@ -65,8 +65,12 @@ final class YamlFile {
     }
 
     static String text(Path file) {
+        return text(file, MAX_BYTES);
+    }
+
+    static String text(Path file, int maxBytes) {
         try {
-            return SavedText.read(file, MAX_BYTES);
+            return SavedText.read(file, maxBytes);
         } catch (NoSuchFileException e) {
             throw new ConfigException(file + ": no such file", e);
         } catch (IOException e) {
@@ -88,22 +92,28 @@ final class YamlFile {
                 break;
             }
             throw new ConfigException(file + ": not a config file (expected: a YAML map with 'v: 3')");
-        } catch (MarkedYAMLException e) {
-            throw new ConfigException(file + ": invalid YAML: " + place(e) + e.getProblem(), e);
-        } catch (ReaderException e) {
+        } catch (YAMLException e) {
+            throw invalid(file, text, e);
+        }
+    }
+
+    static ConfigException invalid(Path file, String text, YAMLException e) {
+        if (e instanceof MarkedYAMLException marked) {
+            return new ConfigException(file + ": invalid YAML: " + place(marked) + marked.getProblem(), e);
+        }
+        if (e instanceof ReaderException unreadable) {
             // The exception's own position counts from the start of a buffer.
             long line = 1
                     + text.codePoints()
-                            .takeWhile(c -> c != e.getCodePoint())
+                            .takeWhile(c -> c != unreadable.getCodePoint())
                             .filter(c -> c == '\n')
                             .count();
-            throw new ConfigException(
-                    file + ": invalid YAML: line " + line + " has " + OddSpaces.name(e.getCodePoint())
+            return new ConfigException(
+                    file + ": invalid YAML: line " + line + " has " + OddSpaces.name(unreadable.getCodePoint())
                             + ", which is not allowed even in a comment: remove it",
                     e);
-        } catch (YAMLException e) {
-            throw new ConfigException(file + ": invalid YAML: " + Explanation.of(e), e);
         }
+        return new ConfigException(file + ": invalid YAML: " + Explanation.of(e), e);
     }
 
     private static String place(MarkedYAMLException e) {

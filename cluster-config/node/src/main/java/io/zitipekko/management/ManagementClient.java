@@ -65,6 +65,7 @@ public final class ManagementClient {
 
     private final ControllerAddresses controllers;
     private final List<Map.Entry<String, String>> credentials;
+    private final SSLContext tls;
     private final HttpsCalls http;
     private final RequestSettings settings;
 
@@ -105,6 +106,7 @@ public final class ManagementClient {
             RequestSettings settings) {
         this.controllers = new ControllerAddresses(urls, moved);
         this.credentials = List.copyOf(credentials);
+        this.tls = tls;
         this.http = new HttpsCalls(tls, settings.timeout(), LARGEST_ANSWER);
         this.settings = settings;
         this.base = MANAGEMENT;
@@ -113,7 +115,10 @@ public final class ManagementClient {
     private ManagementClient(ManagementClient other, RequestSettings settings, String base) {
         this.controllers = other.controllers;
         this.credentials = other.credentials;
-        this.http = other.http;
+        this.tls = other.tls;
+        this.http = settings.timeout().equals(other.settings.timeout())
+                ? other.http
+                : new HttpsCalls(tls, settings.timeout(), LARGEST_ANSWER);
         this.settings = settings;
         this.base = base;
     }
@@ -271,6 +276,29 @@ public final class ManagementClient {
      */
     public void verifyAuthority(String id, String certificatePem) {
         exchange("POST", MANAGEMENT + "cas/" + id + "/verify", certificatePem, "text/plain");
+    }
+
+    /**
+     * An operation on the whole network, which may take long, and which OpenZiti's controller and older ones of ours lack.
+     *
+     * @return the data of the answer, or of a refusal that lists its reasons; empty if the controller lacks the operation
+     */
+    public Optional<JsonNode> network(String method, String path, @Nullable ObjectNode body) {
+        JsonNode answer = new ManagementClient(this, settings.forLongWork(), base)
+                .exchange(
+                        method,
+                        MANAGEMENT + path,
+                        body == null ? null : body.toString(),
+                        "application/json",
+                        Set.of(400, MISSING));
+        JsonNode error = answer.path("error");
+        if (error.isMissingNode() || error.path("cause").has("data")) {
+            return Optional.ofNullable((error.isMissingNode() ? answer : error.path("cause")).get("data"));
+        }
+        if (error.path("code").asText().equals("NOT_FOUND")) {
+            return Optional.empty();
+        }
+        throw refused(method, MANAGEMENT + path, 400, answer);
     }
 
     /** An operation of the fabric API, such as {@code cluster/add-member}. */

@@ -24,6 +24,13 @@ public record RequestSettings(Duration timeout, boolean readOnly, Consumer<Strin
         return new RequestSettings(timeout, refuseChanges, bodies, results);
     }
 
+    /** Waits a minute, unless the user has chosen a timeout. */
+    RequestSettings forLongWork() {
+        return timeout.equals(DEFAULTS.timeout)
+                ? new RequestSettings(Duration.ofMinutes(1), readOnly, bodies, results)
+                : this;
+    }
+
     void sending(String method, String url, @Nullable String body) {
         if (body != null) {
             bodies.accept(method + " " + url + "\n" + PASSWORD.matcher(body).replaceAll("$1***"));

@@ -191,7 +191,8 @@ public final class AuthPolicyResource extends EntityResource<AuthPolicy> {
     }
 
     private void checkExists(String field, @Nullable ExternalJwtSignerId id) {
-        if (id != null && context.model().view().get(ExternalJwtSigners.TYPE, id).isEmpty()) {
+        if (id != null
+                && context.model().view().get(ExternalJwtSigners.TYPE, id).isEmpty()) {
             throw ApiErrors.notFound().because(field, "no external JWT signer has this id", id.value());
         }
     }

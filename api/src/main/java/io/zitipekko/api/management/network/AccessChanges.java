@@ -66,7 +66,8 @@ final class AccessChanges {
 
     void compare(AccessMatrix before, AccessMatrix after, TimeLimit time) {
         Set<String> names = new TreeSet<>();
-        Stream.of(before, after).forEach(state -> state.view().all(Identities.TYPE).forEach(identity -> names.add(identity.name())));
+        Stream.of(before, after)
+                .forEach(state -> state.view().all(Identities.TYPE).forEach(identity -> names.add(identity.name())));
         for (String name : names) {
             time.check();
             for (PolicyType type : List.of(PolicyType.DIAL, PolicyType.BIND)) {
@@ -80,7 +81,8 @@ final class AccessChanges {
     }
 
     private static AccessMatrix.Rights rights(AccessMatrix state, String name, PolicyType type) {
-        return state.view().find(Identities.TYPE, Identities.BY_NAME, name)
+        return state.view()
+                .find(Identities.TYPE, Identities.BY_NAME, name)
                 .map(identity -> state.of(identity, type))
                 .orElse(AccessMatrix.Rights.NONE);
     }
@@ -101,7 +103,8 @@ final class AccessChanges {
         }
         pairs.merge(effect, services.getLongCardinality(), Long::sum);
         Map<Difference, Group> known = groups.computeIfAbsent(effect, first -> new LinkedHashMap<>());
-        Group group = known.computeIfAbsent(new Difference(type, services), first -> known.size() < maxGroups ? new Group() : null);
+        Group group = known.computeIfAbsent(
+                new Difference(type, services), first -> known.size() < maxGroups ? new Group() : null);
         if (group != null && ++group.identities <= maxNames) {
             group.names.add(name);
         }
@@ -111,27 +114,46 @@ final class AccessChanges {
     void addTo(ObjectNode report, List<LostCircuit> lost, Entities before) {
         ObjectNode access = report.putObject("access");
         for (Effect effect : Effect.values()) {
-            ArrayNode listed = access.putObject(effect.word).put("pairs", pairs.getOrDefault(effect, 0L)).putArray("groups");
+            ArrayNode listed = access.putObject(effect.word)
+                    .put("pairs", pairs.getOrDefault(effect, 0L))
+                    .putArray("groups");
             groups.getOrDefault(effect, Map.of()).forEach((difference, group) -> {
                 ObjectNode out = listed.addObject()
                         .put("type", Words.of(difference.type()))
                         .put("identityCount", group.identities)
                         .put("serviceCount", difference.services().getCardinality());
                 out.set("identities", Shapes.texts(group.names));
-                out.set("services", Shapes.texts(difference.services().stream().limit(maxNames).mapToObj(numbers::name).toList()));
+                out.set(
+                        "services",
+                        Shapes.texts(difference.services().stream()
+                                .limit(maxNames)
+                                .mapToObj(numbers::name)
+                                .toList()));
             });
         }
-        ArrayNode closing = report.putObject("connections").put("count", lost.size()).putArray("groups");
+        ArrayNode closing =
+                report.putObject("connections").put("count", lost.size()).putArray("groups");
         lost.stream().collect(Collectors.groupingBy(circuit -> circuit, Collectors.counting())).entrySet().stream()
-                .sorted(Map.Entry.<LostCircuit, Long>comparingByValue().reversed().thenComparing(each -> each.getKey().toString()))
+                .sorted(Map.Entry.<LostCircuit, Long>comparingByValue()
+                        .reversed()
+                        .thenComparing(each -> each.getKey().toString()))
                 .limit(maxGroups)
                 .forEach(each -> closing.add(json(each.getKey(), before).put("count", each.getValue())));
     }
 
     private static ObjectNode json(LostCircuit circuit, Entities before) {
         return Json.object()
-                .put("identity", circuit.dialer().flatMap(id -> before.get(Identities.TYPE, id)).map(Identity::name).orElse(null))
-                .put("service", before.get(Services.TYPE, circuit.service()).map(Service::name).orElse(circuit.service().value()))
+                .put(
+                        "identity",
+                        circuit.dialer()
+                                .flatMap(id -> before.get(Identities.TYPE, id))
+                                .map(Identity::name)
+                                .orElse(null))
+                .put(
+                        "service",
+                        before.get(Services.TYPE, circuit.service())
+                                .map(Service::name)
+                                .orElse(circuit.service().value()))
                 .put("reason", circuit.reason());
     }
 }

@@ -87,11 +87,17 @@ final class AccessMatrix {
         for (ServicePolicy policy : view.all(ServicePolicies.TYPE)) {
             boolean free = view.policies().selectedPostureChecks(policy.id()).isEmpty();
             grants(free ? unchecked : checked, policy.type())
-                    .add(policy.identityRoles(), policy.semantic(), services.select(policy.serviceRoles(), policy.semantic()));
+                    .add(
+                            policy.identityRoles(),
+                            policy.semantic(),
+                            services.select(policy.serviceRoles(), policy.semantic()));
         }
         Grants carried = new Grants();
         for (ServiceEdgeRouterPolicy policy : view.all(ServiceEdgeRouterPolicies.TYPE)) {
-            carried.add(policy.edgeRouterRoles(), policy.semantic(), services.select(policy.serviceRoles(), policy.semantic()));
+            carried.add(
+                    policy.edgeRouterRoles(),
+                    policy.semantic(),
+                    services.select(policy.serviceRoles(), policy.semantic()));
         }
         Members routers = new Members();
         for (EdgeRouter router : view.all(EdgeRouters.TYPE)) {
@@ -101,7 +107,10 @@ final class AccessMatrix {
             }
         }
         for (EdgeRouterPolicy policy : view.all(EdgeRouterPolicies.TYPE)) {
-            routersOfIdentities.add(policy.identityRoles(), policy.semantic(), routers.select(policy.edgeRouterRoles(), policy.semantic()));
+            routersOfIdentities.add(
+                    policy.identityRoles(),
+                    policy.semantic(),
+                    routers.select(policy.edgeRouterRoles(), policy.semantic()));
         }
     }
 
@@ -138,7 +147,8 @@ final class AccessMatrix {
             servicesOverRouters.clear();
         }
         return servicesOverRouters.computeIfAbsent(
-                routers, some -> union(some.stream().mapToObj(servicesOfRouters::get).toList()));
+                routers,
+                some -> union(some.stream().mapToObj(servicesOfRouters::get).toList()));
     }
 
     private static RoaringBitmap union(List<RoaringBitmap> bitmaps) {
@@ -156,7 +166,9 @@ final class AccessMatrix {
     }
 
     private static List<String> alone(List<String> roles, List<String> together) {
-        return together.isEmpty() ? roles : roles.stream().filter(role -> role.startsWith("@")).toList();
+        return together.isEmpty()
+                ? roles
+                : roles.stream().filter(role -> role.startsWith("@")).toList();
     }
 
     /** The numbers of the entities of one type, by each role that selects them. */
@@ -179,8 +191,12 @@ final class AccessMatrix {
                 return of(roles.get(0));
             }
             List<String> together = together(roles, semantic);
-            RoaringBitmap selected = union(alone(roles, together).stream().map(this::of).toList());
-            together.stream().map(this::of).reduce((one, other) -> RoaringBitmap.and(one, other)).ifPresent(selected::or);
+            RoaringBitmap selected =
+                    union(alone(roles, together).stream().map(this::of).toList());
+            together.stream()
+                    .map(this::of)
+                    .reduce((one, other) -> RoaringBitmap.and(one, other))
+                    .ifPresent(selected::or);
             return selected;
         }
     }

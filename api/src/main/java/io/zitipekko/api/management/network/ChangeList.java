@@ -67,26 +67,40 @@ final class ChangeList {
     /** Deletions come first, so that a shortened list has them. */
     void addTo(ObjectNode report, List<Change> outcomes, boolean all) {
         Map<EntityType<?>, Set<EntityId>> touched = new HashMap<>();
-        outcomes.forEach(change -> touched.computeIfAbsent(change.type(), first -> new LinkedHashSet<>()).add(change.id()));
+        outcomes.forEach(change -> touched.computeIfAbsent(change.type(), first -> new LinkedHashSet<>())
+                .add(change.id()));
         Map<String, List<Item>> byAction = new HashMap<>();
         for (Section<?> section : sections.all()) {
             for (EntityId id : touched.getOrDefault(section.type(), Set.of())) {
-                item(section, id).ifPresent(item -> byAction.computeIfAbsent(item.action(), first -> new ArrayList<>()).add(item));
+                item(section, id).ifPresent(item -> byAction.computeIfAbsent(item.action(), first -> new ArrayList<>())
+                        .add(item));
             }
         }
         ObjectNode counts = report.putObject("counts");
-        ACTIONS.forEach(action -> counts.put(action, byAction.getOrDefault(action, List.of()).size()));
-        list(report, ACTIONS.stream().flatMap(action -> byAction.getOrDefault(action, List.of()).stream()).toList(), all);
+        ACTIONS.forEach(action ->
+                counts.put(action, byAction.getOrDefault(action, List.of()).size()));
+        list(
+                report,
+                ACTIONS.stream()
+                        .flatMap(action -> byAction.getOrDefault(action, List.of()).stream())
+                        .toList(),
+                all);
     }
 
     private <E extends Entity> Optional<Item> item(Section<E> section, EntityId id) {
-        Stored<E> was = before.get(section.type(), id).map(entity -> new Stored<>(section, entity)).orElse(null);
-        Stored<E> is = after.get(section.type(), id).map(entity -> new Stored<>(section, entity)).orElse(null);
+        Stored<E> was = before.get(section.type(), id)
+                .map(entity -> new Stored<>(section, entity))
+                .orElse(null);
+        Stored<E> is = after.get(section.type(), id)
+                .map(entity -> new Stored<>(section, entity))
+                .orElse(null);
         Entity either = is != null ? is.entity() : was != null ? was.entity() : null;
         // The identity and the policy of a router's tunneler come and go with it.
         boolean implied = either == null
                 || either instanceof EdgeRouterPolicy && either.meta().system()
-                || (was == null || is == null) && either instanceof Identity twin && twin.type().equals(Identities.TYPE_ROUTER);
+                || (was == null || is == null)
+                        && either instanceof Identity twin
+                        && twin.type().equals(Identities.TYPE_ROUTER);
         return implied ? Optional.empty() : Optional.of(new Item(was, is));
     }
 
@@ -102,8 +116,12 @@ final class ChangeList {
             }
             if (!all && changes.size() >= FIRST) {
                 unlisted++;
-            } else if (service == null || !inShortForm.computeIfAbsent(service, first -> addShortForm(changes, first, exposedAfter))) {
-                add(changes, item.either().section().noun(), item.either().name(),
+            } else if (service == null
+                    || !inShortForm.computeIfAbsent(service, first -> addShortForm(changes, first, exposedAfter))) {
+                add(
+                        changes,
+                        item.either().section().noun(),
+                        item.either().name(),
                         item.was() == null ? null : item.was().written(forms, before),
                         item.is() == null ? null : item.is().written(forms, after));
             }
@@ -122,8 +140,13 @@ final class ChangeList {
         return fits;
     }
 
-    private static void add(ArrayNode changes, String kind, String name, @Nullable ObjectNode was, @Nullable ObjectNode is) {
-        ObjectNode fields = changes.addObject().put("action", actionOf(was, is)).put("kind", kind).put("name", name).putObject("fields");
+    private static void add(
+            ArrayNode changes, String kind, String name, @Nullable ObjectNode was, @Nullable ObjectNode is) {
+        ObjectNode fields = changes.addObject()
+                .put("action", actionOf(was, is))
+                .put("kind", kind)
+                .put("name", name)
+                .putObject("fields");
         if (is != null) {
             compare(fields, "", was == null ? Json.object() : was, is);
         }
@@ -152,8 +175,15 @@ final class ChangeList {
         out.set("addresses", Shapes.texts(exposure.addresses()));
         out.set("ports", Shapes.texts(exposure.ports()));
         view.find(Services.TYPE, Services.BY_NAME, exposure.service()).ifPresent(service -> {
-            out.set("unenrolledHosts", names(view, service, PolicyType.BIND, host -> host.type().equals(Identities.TYPE_DEFAULT)
-                    && view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, host.id()).isEmpty()));
+            out.set(
+                    "unenrolledHosts",
+                    names(
+                            view,
+                            service,
+                            PolicyType.BIND,
+                            host -> host.type().equals(Identities.TYPE_DEFAULT)
+                                    && view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, host.id())
+                                            .isEmpty()));
             out.set("clients", names(view, service, PolicyType.DIAL, client -> true));
         });
         return out;

@@ -49,7 +49,8 @@ final class Deletions {
         }
         for (EntityType.Key<E> key : type.uniqueKeys()) {
             for (String value : key.of().apply(entity)) {
-                draft.entities().find(type, key, value)
+                draft.entities()
+                        .find(type, key, value)
                         .filter(holder -> doomed.containsKey(holder.id()))
                         .ifPresent(holder -> draft.add(new Change.Delete(type, holder.id())));
             }
@@ -61,7 +62,9 @@ final class Deletions {
         List<Stored<?>> refused = new ArrayList<>();
         for (int i = order.size() - 1; i >= 0; i--) {
             EntityType<?> type = order.get(i).type();
-            List<Stored<?>> ofType = doomed.values().stream().filter(stored -> stored.section().type() == type).toList();
+            List<Stored<?>> ofType = doomed.values().stream()
+                    .filter(stored -> stored.section().type() == type)
+                    .toList();
             EntityTypes.referrers(type).forEach(referrer -> release(referrer, ofType));
             ofType.forEach(stored -> delete(stored).ifPresent(reason -> refused.add(stored)));
         }
@@ -92,16 +95,21 @@ final class Deletions {
                 }
             }
         }
-        cleaned.forEach((id, entity) -> draft.add(
-                new Change.Put<>(referrer.type(), entity, draft.entities().get(referrer.type(), id).orElseThrow())));
+        cleaned.forEach((id, entity) -> draft.add(new Change.Put<>(
+                referrer.type(),
+                entity,
+                draft.entities().get(referrer.type(), id).orElseThrow())));
     }
 
     /** The reason for a refusal. */
     private Optional<String> delete(Stored<?> stored) {
         time.check();
         try {
-            if (draft.entities().get(stored.section().type(), stored.entity().id()).isPresent()) {
-                draft.add(new Change.Delete(stored.section().type(), stored.entity().id()));
+            if (draft.entities()
+                    .get(stored.section().type(), stored.entity().id())
+                    .isPresent()) {
+                draft.add(new Change.Delete(
+                        stored.section().type(), stored.entity().id()));
             }
             return Optional.empty();
         } catch (ModelException e) {

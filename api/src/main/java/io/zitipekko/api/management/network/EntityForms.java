@@ -56,13 +56,16 @@ final class EntityForms {
         return references.failures() == failures ? Optional.of(body) : Optional.empty();
     }
 
-    private static ObjectNode withIds(Shape shape, JsonNode fields, Function<String, Place> places, References references) {
+    private static ObjectNode withIds(
+            Shape shape, JsonNode fields, Function<String, Place> places, References references) {
         ObjectNode body = Json.object();
         shape.properties().forEach((key, member) -> {
             JsonNode value = fields.has(key) ? fields.get(key) : member.fallback();
             boolean absent = value == null || value.isObject() && value.isEmpty() && member.fallback() == null;
             if (value != null && !absent && !member.is("readOnly")) {
-                body.set(Objects.requireNonNullElse(member.note("x-api"), key), withIds(member, value, places.apply(key), references));
+                body.set(
+                        Objects.requireNonNullElse(member.note("x-api"), key),
+                        withIds(member, value, places.apply(key), references));
             }
         });
         return body;
@@ -171,7 +174,10 @@ final class EntityForms {
                 return rekeyed(value, id -> name(keys, id));
             }
             if (value.isArray() && !shape.item().properties().isEmpty()) {
-                return Json.array().addAll(value.valueStream().map(item -> fields(shape.item(), item)).toList());
+                return Json.array()
+                        .addAll(value.valueStream()
+                                .map(item -> fields(shape.item(), item))
+                                .toList());
             }
             return shape.properties().isEmpty() ? value : fields(shape, value);
         }

@@ -39,7 +39,8 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
     static Optional<Exposure> read(String service, JsonNode given, Findings findings) {
         Place at = place(service);
         int before = findings.count();
-        if (!(SHAPE.checked(given.isNull() ? Json.object() : given, at, findings) instanceof ObjectNode fields) || !fields.has("to")) {
+        if (!(SHAPE.checked(given.isNull() ? Json.object() : given, at, findings) instanceof ObjectNode fields)
+                || !fields.has("to")) {
             return Optional.empty();
         }
         String key = "to";
@@ -70,7 +71,8 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
 
     private static List<String> addresses(String service, List<String> names, Target target) {
         if (target.hasManyAddresses() && !names.isEmpty()) {
-            throw new IllegalArgumentException("clients reach " + target.address() + " under its own addresses: remove the name");
+            throw new IllegalArgumentException(
+                    "clients reach " + target.address() + " under its own addresses: remove the name");
         }
         List<String> addresses = names.isEmpty() ? List.of(usualAddress(service, target)) : names;
         addresses.forEach(Target::checkAddress);
@@ -82,7 +84,10 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
     }
 
     List<String> list(String key) {
-        return texts(fields.has(key) ? fields.path(key) : Objects.requireNonNull(SHAPE.member(key).fallback(), key));
+        return texts(
+                fields.has(key)
+                        ? fields.path(key)
+                        : Objects.requireNonNull(SHAPE.member(key).fallback(), key));
     }
 
     private static List<String> texts(JsonNode list) {
@@ -103,30 +108,54 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
         List<Entry> parts = new ArrayList<>(PARTS);
         parts.add(config(INTERCEPT, "intercept.v1", intercept));
         parts.add(config(HOST, "host.v1", target.hostConfig()));
-        parts.add(part(Sections.SERVICES, "",
+        parts.add(part(
+                Sections.SERVICES,
+                "",
                 lists(Map.of("configs", configs, "roleAttributes", list("roleAttributes"))),
                 Map.of("configs", "configs", "roleAttributes", "roleAttributes")));
-        parts.add(part(Sections.SERVICE_POLICIES, BIND,
+        parts.add(part(
+                Sections.SERVICE_POLICIES,
+                BIND,
                 lists(Map.of("identityRoles", list("on"), "serviceRoles", self)).put("type", "Bind"),
                 Map.of("identityRoles", "on")));
-        parts.add(part(Sections.SERVICE_POLICIES, DIAL,
-                lists(Map.of("identityRoles", list("allow"), "serviceRoles", self, "postureCheckRoles", list("posture"))).put("type", "Dial"),
+        parts.add(part(
+                Sections.SERVICE_POLICIES,
+                DIAL,
+                lists(Map.of(
+                                "identityRoles",
+                                list("allow"),
+                                "serviceRoles",
+                                self,
+                                "postureCheckRoles",
+                                list("posture")))
+                        .put("type", "Dial"),
                 Map.of("identityRoles", "allow", "postureCheckRoles", "posture")));
         List<String> via = list("via");
         if (!via.isEmpty()) {
             List<String> users = new ArrayList<>(list("on"));
             users.addAll(list("allow"));
             Map<String, String> sources = Map.of("edgeRouterRoles", "via");
-            parts.add(part(Sections.ROUTER_POLICIES, ROUTERS,
-                    lists(Map.of("identityRoles", users.contains(RoleExpression.ALL) ? List.of(RoleExpression.ALL) : users, "edgeRouterRoles", via)),
+            parts.add(part(
+                    Sections.ROUTER_POLICIES,
+                    ROUTERS,
+                    lists(Map.of(
+                            "identityRoles",
+                            users.contains(RoleExpression.ALL) ? List.of(RoleExpression.ALL) : users,
+                            "edgeRouterRoles",
+                            via)),
                     sources));
-            parts.add(part(Sections.SERVICE_ROUTER_POLICIES, ROUTERS, lists(Map.of("serviceRoles", self, "edgeRouterRoles", via)), sources));
+            parts.add(part(
+                    Sections.SERVICE_ROUTER_POLICIES,
+                    ROUTERS,
+                    lists(Map.of("serviceRoles", self, "edgeRouterRoles", via)),
+                    sources));
         }
         return parts;
     }
 
     private Entry config(String suffix, String type, ObjectNode data) {
-        return part(Sections.CONFIGS, suffix, Json.object().put("configType", type).set("data", data), Map.of());
+        return part(
+                Sections.CONFIGS, suffix, Json.object().put("configType", type).set("data", data), Map.of());
     }
 
     private Entry part(String section, String suffix, ObjectNode values, Map<String, String> sources) {

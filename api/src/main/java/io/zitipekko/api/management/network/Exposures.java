@@ -35,7 +35,8 @@ final class Exposures {
         Stored.all(sections, entities).forEach(stored -> {
             String service = Ownership.exposed(stored.entity());
             if (service != null) {
-                parts.computeIfAbsent(service, first -> new ArrayList<>(Exposure.PARTS)).add(stored);
+                parts.computeIfAbsent(service, first -> new ArrayList<>(Exposure.PARTS))
+                        .add(stored);
             }
         });
     }
@@ -69,10 +70,14 @@ final class Exposures {
 
     private Optional<ObjectNode> derived(String name) {
         Service service = entities.find(Services.TYPE, Services.BY_NAME, name).orElse(null);
-        Config host = entities.find(Configs.TYPE, Configs.BY_NAME, name + Exposure.HOST).orElse(null);
-        Config intercept = entities.find(Configs.TYPE, Configs.BY_NAME, name + Exposure.INTERCEPT).orElse(null);
-        ServicePolicy bind = entities.find(ServicePolicies.TYPE, ServicePolicies.BY_NAME, name + Exposure.BIND).orElse(null);
-        ServicePolicy dial = entities.find(ServicePolicies.TYPE, ServicePolicies.BY_NAME, name + Exposure.DIAL).orElse(null);
+        Config host = entities.find(Configs.TYPE, Configs.BY_NAME, name + Exposure.HOST)
+                .orElse(null);
+        Config intercept = entities.find(Configs.TYPE, Configs.BY_NAME, name + Exposure.INTERCEPT)
+                .orElse(null);
+        ServicePolicy bind = entities.find(ServicePolicies.TYPE, ServicePolicies.BY_NAME, name + Exposure.BIND)
+                .orElse(null);
+        ServicePolicy dial = entities.find(ServicePolicies.TYPE, ServicePolicies.BY_NAME, name + Exposure.DIAL)
+                .orElse(null);
         if (service == null || host == null || intercept == null || bind == null || dial == null) {
             return Optional.empty();
         }
@@ -86,27 +91,41 @@ final class Exposures {
         out.set("on", brief(names(Sections.IDENTITIES, bind.identityRoles())));
         out.put("to", target.toString());
         set(out, "allow", names(Sections.IDENTITIES, dial.identityRoles()));
-        List<String> addresses = intercept.data().path("addresses").valueStream().map(JsonNode::asText).toList();
+        List<String> addresses = intercept
+                .data()
+                .path("addresses")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
         set(out, "name", addresses.equals(List.of(Exposure.usualAddress(name, target))) ? List.of() : addresses);
         int port = intercept.data().path("portRanges").path(0).path("low").asInt();
         if (target.hasOnePort() && port != target.ports().get(0).low()) {
             out.put("port", port);
         }
-        set(out, "via", entities.find(EdgeRouterPolicies.TYPE, EdgeRouterPolicies.BY_NAME, name + Exposure.ROUTERS)
-                .map(policy -> names(Sections.ROUTERS, policy.edgeRouterRoles()))
-                .orElse(List.of()));
+        set(
+                out,
+                "via",
+                entities.find(EdgeRouterPolicies.TYPE, EdgeRouterPolicies.BY_NAME, name + Exposure.ROUTERS)
+                        .map(policy -> names(Sections.ROUTERS, policy.edgeRouterRoles()))
+                        .orElse(List.of()));
         set(out, "posture", names(Sections.POSTURE_CHECKS, dial.postureCheckRoles()));
         set(out, "roleAttributes", List.copyOf(service.roleAttributes()));
-        set(out, "configs", service.configs().stream()
-                .filter(id -> !id.equals(host.id()) && !id.equals(intercept.id()))
-                .map(id -> References.written(sections.get(Sections.CONFIGS).nameOf(entities, id.value())))
-                .toList());
+        set(
+                out,
+                "configs",
+                service.configs().stream()
+                        .filter(id -> !id.equals(host.id()) && !id.equals(intercept.id()))
+                        .map(id -> References.written(
+                                sections.get(Sections.CONFIGS).nameOf(entities, id.value())))
+                        .toList());
         return Optional.of(out);
     }
 
     private List<String> names(String section, List<String> roles) {
         return roles.stream()
-                .map(role -> role.startsWith("@") ? References.written(sections.get(section).nameOf(entities, role.substring(1))) : role)
+                .map(role -> role.startsWith("@")
+                        ? References.written(sections.get(section).nameOf(entities, role.substring(1)))
+                        : role)
                 .sorted()
                 .toList();
     }

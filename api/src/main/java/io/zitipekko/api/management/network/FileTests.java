@@ -49,13 +49,16 @@ final class FileTests {
             String sentence = sentences.get(i).asText().strip();
             Matcher words = SENTENCE.matcher(sentence.length() > MAX_LENGTH ? "" : sentence.replace('\t', ' '));
             if (words.matches()) {
-                tests.add(new Test(at, sentence,
+                tests.add(new Test(
+                        at,
+                        sentence,
                         references.role(Sections.IDENTITIES, words.group(1).strip(), at),
                         words.group(2) == null,
                         words.group(3).equals("dial") ? PolicyType.DIAL : PolicyType.BIND,
                         references.role(Sections.SERVICES, words.group(4).strip(), at)));
             } else {
-                findings.problem(at, "'" + sentence + "' (expected: WHO may [not] dial|bind SERVICE, e.g. 'alice may dial db')");
+                findings.problem(
+                        at, "'" + sentence + "' (expected: WHO may [not] dial|bind SERVICE, e.g. 'alice may dial db')");
             }
         }
     }
@@ -63,7 +66,9 @@ final class FileTests {
     /** Reports each failing test as a problem, and returns the counts. */
     ObjectNode run(AccessMatrix access, TimeLimit time) {
         Map<Subject, List<Test>> bySubject = new LinkedHashMap<>();
-        tests.forEach(test -> bySubject.computeIfAbsent(new Subject(test.who(), test.type()), first -> new ArrayList<>()).add(test));
+        tests.forEach(test -> bySubject
+                .computeIfAbsent(new Subject(test.who(), test.type()), first -> new ArrayList<>())
+                .add(test));
         int before = findings.count();
         bySubject.forEach((subject, same) -> run(subject, same, access, time));
         int failed = findings.count() - before;
@@ -82,7 +87,8 @@ final class FileTests {
         }
         for (Test test : same) {
             RoaringBitmap services = access.services(test.what());
-            RoaringBitmap wrong = test.may() ? RoaringBitmap.andNot(services, forAll) : RoaringBitmap.and(services, forAny);
+            RoaringBitmap wrong =
+                    test.may() ? RoaringBitmap.andNot(services, forAll) : RoaringBitmap.and(services, forAny);
             if (services.isEmpty()) {
                 fail(test, "no service has the role attribute '" + test.what().substring(1) + "'");
             } else if (!wrong.isEmpty()) {
@@ -107,7 +113,10 @@ final class FileTests {
         if (!found.isEmpty()) {
             return found;
         }
-        findings.warning(test.place(), "no identity has the role attribute '" + name + "' yet, so its tests assume one that has only this attribute");
+        findings.warning(
+                test.place(),
+                "no identity has the role attribute '" + name
+                        + "' yet, so its tests assume one that has only this attribute");
         return List.of(Identities.unconfigured(
                 new IdentityId(UUID.randomUUID().toString()),
                 Entity.Meta.created(Instant.EPOCH, Map.of()),
@@ -117,9 +126,12 @@ final class FileTests {
                 null));
     }
 
-    private static String reason(Test test, Collection<Identity> identities, int number, AccessMatrix access, TimeLimit time) {
+    private static String reason(
+            Test test, Collection<Identity> identities, int number, AccessMatrix access, TimeLimit time) {
         ModelView view = access.view();
-        Service service = view.find(Services.TYPE, Services.BY_NAME, access.numbers().name(number)).orElseThrow();
+        Service service = view.find(
+                        Services.TYPE, Services.BY_NAME, access.numbers().name(number))
+                .orElseThrow();
         for (Identity identity : identities) {
             time.check();
             AccessMatrix.Rights rights = access.of(identity, test.type());

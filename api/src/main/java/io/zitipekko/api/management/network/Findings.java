@@ -26,7 +26,8 @@ final class Findings {
 
     void problem(Place at, String message) {
         count++;
-        if (kept < MAX_KEPT && problems.computeIfAbsent(at, first -> new LinkedHashSet<>()).add(cut(message))) {
+        if (kept < MAX_KEPT
+                && problems.computeIfAbsent(at, first -> new LinkedHashSet<>()).add(cut(message))) {
             kept++;
         }
     }

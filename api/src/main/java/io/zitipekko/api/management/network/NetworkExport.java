@@ -31,13 +31,16 @@ final class NetworkExport {
         Map<String, Map<String, JsonNode>> content = new HashMap<>();
         Map<String, JsonNode> shortForms = content.computeIfAbsent(NetworkFile.EXPOSE, first -> new TreeMap<>());
         Exposures exposures = new Exposures(sections, forms, view);
-        exposures.services().forEach(service -> exposures.shortForm(service).ifPresent(form -> shortForms.put(service, form)));
+        exposures
+                .services()
+                .forEach(service -> exposures.shortForm(service).ifPresent(form -> shortForms.put(service, form)));
         Stored.all(sections, view).forEach(stored -> {
             String exposed = Ownership.exposed(stored.entity());
             if (exposed == null || !shortForms.containsKey(exposed)) {
                 ObjectNode fields = stored.written(forms, view);
                 if (!isImplied(stored.entity(), fields)) {
-                    content.computeIfAbsent(stored.section().key(), first -> new TreeMap<>()).put(stored.name(), fields);
+                    content.computeIfAbsent(stored.section().key(), first -> new TreeMap<>())
+                            .put(stored.name(), fields);
                 }
             }
         });
@@ -53,10 +56,13 @@ final class NetworkExport {
 
     private static boolean isImplied(Entity entity, ObjectNode fields) {
         if (entity instanceof Identity identity) {
-            return identity.defaultAdmin() ? fields.size() == 1 : identity.type().equals(Identities.TYPE_ROUTER) && fields.isEmpty();
+            return identity.defaultAdmin()
+                    ? fields.size() == 1
+                    : identity.type().equals(Identities.TYPE_ROUTER) && fields.isEmpty();
         }
         Entity.Meta meta = entity.meta();
-        return meta.system() && !(entity instanceof AuthPolicy && meta.updatedAt().isAfter(meta.createdAt()));
+        return meta.system()
+                && !(entity instanceof AuthPolicy && meta.updatedAt().isAfter(meta.createdAt()));
     }
 
     /** The format of {@code ziti ops export}: lists, with every field. */
@@ -67,10 +73,12 @@ final class NetworkExport {
     }
 
     private <E extends Entity> ArrayNode list(Section<E> section) {
-        return Json.array().addAll(view.all(section.type()).stream()
-                .filter(entity -> Section.isOfEdge(entity) && !entity.meta().system())
-                .sorted(Comparator.comparing(section.name()))
-                .map(entity -> forms.writtenForOpenZiti(section, entity, view))
-                .toList());
+        return Json.array()
+                .addAll(view.all(section.type()).stream()
+                        .filter(entity ->
+                                Section.isOfEdge(entity) && !entity.meta().system())
+                        .sorted(Comparator.comparing(section.name()))
+                        .map(entity -> forms.writtenForOpenZiti(section, entity, view))
+                        .toList());
     }
 }

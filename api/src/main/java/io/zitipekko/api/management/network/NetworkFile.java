@@ -67,9 +67,11 @@ final class NetworkFile {
                 }
             }
         } else if (!value.isObject() && !value.isNull()) {
-            findings.problem(at, "is '" + value.asText() + "' (expected: a line 'NAME:' for each " + section.noun() + ")");
+            findings.problem(
+                    at, "is '" + value.asText() + "' (expected: a line 'NAME:' for each " + section.noun() + ")");
         }
-        value.properties().forEach(each -> readEntity(section, each.getKey(), each.getValue(), at.key(each.getKey()), false));
+        value.properties()
+                .forEach(each -> readEntity(section, each.getKey(), each.getValue(), at.key(each.getKey()), false));
     }
 
     private void readEntity(Section<?> section, String entity, JsonNode value, Place at, boolean listed) {
@@ -86,9 +88,11 @@ final class NetworkFile {
     }
 
     void add(Entry entry) {
-        Entry first = entries.computeIfAbsent(entry.section(), key -> new LinkedHashMap<>()).putIfAbsent(entry.name(), entry);
+        Entry first = entries.computeIfAbsent(entry.section(), key -> new LinkedHashMap<>())
+                .putIfAbsent(entry.name(), entry);
         if (first != null) {
-            findings.problem(entry.place(), "'" + entry.name() + "' is in " + entry.section() + " twice: remove one of them");
+            findings.problem(
+                    entry.place(), "'" + entry.name() + "' is in " + entry.section() + " twice: remove one of them");
         }
     }
 

@@ -88,8 +88,11 @@ public final class NetworkRoutes {
         if (body.path("createOnly").asBoolean()) {
             // Scripts that follow an import expect the tokens of its routers.
             for (Change change : plan.changes()) {
-                if (change instanceof Change.Put<?> put && put.expected() == null && put.entity() instanceof EdgeRouter router) {
-                    changes.add(new Change.Put<>(Enrollments.TYPE, context.enrollments().prepareRouter(router.id(), null), null));
+                if (change instanceof Change.Put<?> put
+                        && put.expected() == null
+                        && put.entity() instanceof EdgeRouter router) {
+                    changes.add(new Change.Put<>(
+                            Enrollments.TYPE, context.enrollments().prepareRouter(router.id(), null), null));
                 }
             }
         }
@@ -97,8 +100,15 @@ public final class NetworkRoutes {
             if (failure == null) {
                 return done;
             }
-            if (ModelException.is(failure, ModelException.Kind.CONFLICT, ModelException.Kind.NOT_FOUND, ModelException.Kind.NOT_UNIQUE)) {
-                throw ApiError.of("CONFLICT", 409, "The network has changed since the plan, so no change was made: try again")
+            if (ModelException.is(
+                    failure,
+                    ModelException.Kind.CONFLICT,
+                    ModelException.Kind.NOT_FOUND,
+                    ModelException.Kind.NOT_UNIQUE)) {
+                throw ApiError.of(
+                                "CONFLICT",
+                                409,
+                                "The network has changed since the plan, so no change was made: try again")
                         .because("UNHANDLED", String.valueOf(Cause.of(failure).getMessage()));
             }
             throw new CompletionException(Cause.of(failure));
@@ -107,7 +117,8 @@ public final class NetworkRoutes {
 
     private <T> T bounded(int needed, Supplier<T> work) {
         if (!places.tryAcquire(needed)) {
-            throw ApiErrors.tooManyRequests().because("UNHANDLED", "other network files are being planned or exported: try again shortly");
+            throw ApiErrors.tooManyRequests()
+                    .because("UNHANDLED", "other network files are being planned or exported: try again shortly");
         }
         try {
             return work.get();

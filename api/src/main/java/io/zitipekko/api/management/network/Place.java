@@ -25,7 +25,9 @@ record Place(@Nullable Place parent, String step, String label) {
 
     /** As a JSON pointer (RFC 6901), by which a client finds the line. */
     String pointer() {
-        return parent == null ? "" : parent.pointer() + "/" + step.replace("~", "~0").replace("/", "~1");
+        return parent == null
+                ? ""
+                : parent.pointer() + "/" + step.replace("~", "~0").replace("/", "~1");
     }
 
     /** For example {@code identities.alice.isAdmin}. */

@@ -22,7 +22,8 @@ import java.util.zip.GZIPInputStream;
  * @param unexpose services in short form to delete
  * @param all lists every change instead of the first ones
  */
-record PlanRequest(JsonNode file, boolean prune, boolean createOnly, boolean merge, List<String> unexpose, boolean all) {
+record PlanRequest(
+        JsonNode file, boolean prune, boolean createOnly, boolean merge, List<String> unexpose, boolean all) {
     /** The field with a file that is too long for a request: its JSON, compressed with gzip, in Base64. */
     static final String COMPRESSED = "gzippedFile";
 
@@ -51,7 +52,8 @@ record PlanRequest(JsonNode file, boolean prune, boolean createOnly, boolean mer
 
     private static JsonNode inflated(String base64) {
         byte[] json;
-        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(base64)))) {
+        try (InputStream in =
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(base64)))) {
             json = in.readNBytes(MAX_BYTES + 1);
         } catch (IOException | IllegalArgumentException e) {
             throw ApiErrors.couldNotParseBody(COMPRESSED + " is not gzip in Base64: " + e.getMessage());

@@ -67,7 +67,9 @@ final class Planner {
 
     Plan plan() {
         checkSize((long) file.exposed().size() * Exposure.PARTS
-                + sections.all().stream().mapToInt(section -> file.entries(section.key()).size()).sum());
+                + sections.all().stream()
+                        .mapToInt(section -> file.entries(section.key()).size())
+                        .sum());
         List<Exposure> exposed = new ArrayList<>();
         file.exposed().forEach((service, given) -> expose(service, given).ifPresent(exposed::add));
         request.unexpose().forEach(this::unexpose);
@@ -91,18 +93,25 @@ final class Planner {
 
     private static void checkSize(long entities) {
         if (entities > Draft.MAX_CHANGES) {
-            throw ApiErrors.couldNotValidate("file", "it concerns " + entities + " entities (expected: up to " + Draft.MAX_CHANGES + "): split it", null);
+            throw ApiErrors.couldNotValidate(
+                    "file",
+                    "it concerns " + entities + " entities (expected: up to " + Draft.MAX_CHANGES + "): split it",
+                    null);
         }
     }
 
     private Optional<Exposure> expose(String service, JsonNode given) {
         time.check();
         JsonNode wanted = given;
-        if (request.merge() && given instanceof ObjectNode some && !exposures.partsOf(service).isEmpty()) {
+        if (request.merge()
+                && given instanceof ObjectNode some
+                && !exposures.partsOf(service).isEmpty()) {
             Optional<ObjectNode> stored = exposures.shortForm(service);
             if (stored.isEmpty()) {
-                findings.problem(Exposure.place(service), "the entities of service '" + service
-                        + "' were changed by other commands: to overwrite that, repeat with --replace and all options");
+                findings.problem(
+                        Exposure.place(service),
+                        "the entities of service '" + service
+                                + "' were changed by other commands: to overwrite that, repeat with --replace and all options");
                 return Optional.empty();
             }
             wanted = stored.get().setAll(some);
@@ -114,7 +123,9 @@ final class Planner {
         }
         exposure.get().parts().forEach(file::add);
         if (!request.createOnly()) {
-            exposures.partsOf(service).stream().filter(part -> !isDeclared(part)).forEach(deletions::add);
+            exposures.partsOf(service).stream()
+                    .filter(part -> !isDeclared(part))
+                    .forEach(deletions::add);
         }
         return exposure;
     }
@@ -122,9 +133,13 @@ final class Planner {
     private void unexpose(String service) {
         List<Stored<?>> parts = exposures.partsOf(service);
         if (parts.isEmpty()) {
-            findings.problem(Place.FILE, sections.get(Sections.SERVICES).find(reading.view(), service).isPresent()
-                    ? "service '" + service + "' was not made by expose: delete it with 'edge delete service'"
-                    : "no service is named '" + service + "'");
+            findings.problem(
+                    Place.FILE,
+                    sections.get(Sections.SERVICES)
+                                    .find(reading.view(), service)
+                                    .isPresent()
+                            ? "service '" + service + "' was not made by expose: delete it with 'edge delete service'"
+                            : "no service is named '" + service + "'");
         }
         for (Stored<?> part : parts) {
             warnIfOfOtherFile(part.entity(), Place.FILE, "service '" + service + "'");
@@ -135,7 +150,9 @@ final class Planner {
     private void prune() {
         String owner = file.name();
         if (owner == null) {
-            findings.problem(Place.FILE, "--prune needs to know what this file has created: give it a line such as 'name: office'");
+            findings.problem(
+                    Place.FILE,
+                    "--prune needs to know what this file has created: give it a line such as 'name: office'");
             return;
         }
         Stored.all(sections, reading.view())
@@ -153,7 +170,10 @@ final class Planner {
         Section<?> signers = sections.get(Sections.SIGNERS);
         for (Entry signer : file.entries(signers.key())) {
             if (signers.find(reading.view(), signer.name()).isEmpty()) {
-                put(signers, signer.with(signer.fields().deepCopy().remove(List.of("enrollAuthPolicy", "enrollAuthPolicyId"))));
+                put(
+                        signers,
+                        signer.with(
+                                signer.fields().deepCopy().remove(List.of("enrollAuthPolicy", "enrollAuthPolicyId"))));
             }
         }
         for (Section<?> section : sections.all()) {
@@ -165,7 +185,9 @@ final class Planner {
         time.check();
         String exposed = entry.exposed();
         // The router policies of a short form repeat the names of its other parts.
-        boolean repeats = exposed != null && entry.name().endsWith(Exposure.ROUTERS) && file.isBroken(NetworkFile.EXPOSE, exposed);
+        boolean repeats = exposed != null
+                && entry.name().endsWith(Exposure.ROUTERS)
+                && file.isBroken(NetworkFile.EXPOSE, exposed);
         if (repeats || file.isBroken(section.key(), entry.name())) {
             return;
         }
@@ -189,10 +211,14 @@ final class Planner {
     private void report(Entry entry, ApiError error) {
         ApiError.Cause cause = error.reason().orElse(null);
         if (cause instanceof ApiError.FieldCause field) {
-            findings.problem(entry.placeOf(field.field()), field.reason().replace(" in body", "")
-                    + (field.value().isEmpty() ? "" : ": '" + field.value() + "'"));
+            findings.problem(
+                    entry.placeOf(field.field()),
+                    field.reason().replace(" in body", "")
+                            + (field.value().isEmpty() ? "" : ": '" + field.value() + "'"));
         } else {
-            findings.problem(entry.place(), cause instanceof ApiError.NestedCause nested ? nested.message() : error.getMessage());
+            findings.problem(
+                    entry.place(),
+                    cause instanceof ApiError.NestedCause nested ? nested.message() : error.getMessage());
         }
     }
 
@@ -209,10 +235,13 @@ final class Planner {
             findings.problem(entry.place(), section.noun() + " '" + entry.name() + "' " + obstacle);
             return Optional.empty();
         }
-        if (request.createOnly() && reading.view().get(section.type(), stored.id()).isPresent()) {
+        if (request.createOnly()
+                && reading.view().get(section.type(), stored.id()).isPresent()) {
             // Each network has these identities by itself, so an import can only bring their attributes.
-            return stored instanceof Identity identity && (identity.defaultAdmin() || identity.type().equals(Identities.TYPE_ROUTER))
-                    ? Optional.of(entry.with(forms.written(section, stored, draft.entities()).set("roleAttributes", entry.fields().withArrayProperty("roleAttributes"))))
+            return stored instanceof Identity identity
+                            && (identity.defaultAdmin() || identity.type().equals(Identities.TYPE_ROUTER))
+                    ? Optional.of(entry.with(forms.written(section, stored, draft.entities())
+                            .set("roleAttributes", entry.fields().withArrayProperty("roleAttributes"))))
                     : Optional.empty();
         }
         if (entry.listed() && section.shape().properties().values().stream().anyMatch(member -> member.is("x-kept"))) {
@@ -231,8 +260,11 @@ final class Planner {
             return "would be deleted: remove it from the file";
         }
         String exposed = entry.exposed();
-        boolean own = exposed == null || exposed.equals(Ownership.exposed(stored))
-                || Ownership.exposed(stored) == null && file.name() != null && Objects.equals(file.name(), Ownership.file(stored));
+        boolean own = exposed == null
+                || exposed.equals(Ownership.exposed(stored))
+                || Ownership.exposed(stored) == null
+                        && file.name() != null
+                        && Objects.equals(file.name(), Ownership.file(stored));
         return own ? null : "exists, and was not made by expose for this service: delete it, or choose another name";
     }
 
@@ -240,13 +272,19 @@ final class Planner {
     private boolean isMadeByController(Entry entry) {
         ObjectNode fields = entry.fields();
         if (fields.path("isDefaultAdmin").asBoolean()) {
-            reading.view().all(Identities.TYPE).stream().filter(Identity::defaultAdmin).forEach(admin -> {
-                references.aliasIdentity(entry.name(), admin.id());
-                findings.warning(entry.place(), "'" + entry.name() + "' stands for this network's default administrator '" + admin.name() + "'");
-            });
+            reading.view().all(Identities.TYPE).stream()
+                    .filter(Identity::defaultAdmin)
+                    .forEach(admin -> {
+                        references.aliasIdentity(entry.name(), admin.id());
+                        findings.warning(
+                                entry.place(),
+                                "'" + entry.name() + "' stands for this network's default administrator '"
+                                        + admin.name() + "'");
+                    });
             return true;
         }
-        if (entry.section().equals(Sections.IDENTITIES) && fields.path("typeId").asText().equals(Identities.TYPE_ROUTER)) {
+        if (entry.section().equals(Sections.IDENTITIES)
+                && fields.path("typeId").asText().equals(Identities.TYPE_ROUTER)) {
             findings.problem(entry.place(), "is the identity of a router, but no router of this name has a tunneler");
             return true;
         }
@@ -267,7 +305,12 @@ final class Planner {
             if (forms.leavesAsIs(section, body, stored, draft.entities())) {
                 return;
             }
-            warnIfOfOtherFile(stored, entry.place(), entry.exposed() == null ? section.noun() + " '" + entry.name() + "'" : "service '" + entry.exposed() + "'");
+            warnIfOfOtherFile(
+                    stored,
+                    entry.place(),
+                    entry.exposed() == null
+                            ? section.noun() + " '" + entry.name() + "'"
+                            : "service '" + entry.exposed() + "'");
         }
         E entity = section.resource().entity(body, stored, reading.now());
         deletions.makeRoomFor(section.type(), entity);
@@ -277,15 +320,19 @@ final class Planner {
     /** All parts of a service in short form belong to the file that has created the service. */
     private @Nullable String creator(Entry entry) {
         List<Stored<?>> parts = entry.exposed() == null ? List.of() : exposures.partsOf(entry.exposed());
-        return request.createOnly() ? null : parts.isEmpty() ? file.name() : Ownership.file(parts.get(0).entity());
+        return request.createOnly()
+                ? null
+                : parts.isEmpty() ? file.name() : Ownership.file(parts.get(0).entity());
     }
 
     private void checkFixed(Section<?> section, Entry entry, ObjectNode body, Entity stored) {
         section.shape().properties().forEach((key, member) -> {
             if (member.is("x-fixed")) {
-                String wanted = body.path(Objects.requireNonNullElse(member.note("x-api"), key)).asText();
+                String wanted = body.path(Objects.requireNonNullElse(member.note("x-api"), key))
+                        .asText();
                 if (!isFixedValue(stored, wanted)) {
-                    findings.problem(entry.placeOf(key), "cannot be changed: give the " + section.noun() + " a new name");
+                    findings.problem(
+                            entry.placeOf(key), "cannot be changed: give the " + section.noun() + " a new name");
                 }
             }
         });
@@ -298,20 +345,29 @@ final class Planner {
         if (stored instanceof ConfigType type) {
             return type.target().equals(wanted);
         }
-        return ((Ca) stored).certPem().replaceAll("\\s", "").equals(Pem.withoutKeys(wanted).replaceAll("\\s", ""));
+        return ((Ca) stored)
+                .certPem()
+                .replaceAll("\\s", "")
+                .equals(Pem.withoutKeys(wanted).replaceAll("\\s", ""));
     }
 
     private void warnIfOfOtherFile(Entity stored, Place at, String what) {
         String owner = Ownership.file(stored);
         if (owner != null && !owner.equals(file.name())) {
-            findings.warning(at, what + " comes from the network file '" + owner + "', whose next apply undoes this change");
+            findings.warning(
+                    at, what + " comes from the network file '" + owner + "', whose next apply undoes this change");
         }
     }
 
     private void checkCaller() {
         reading.caller().filter(Caller::admin).ifPresent(caller -> {
-            if (draft.entities().get(Identities.TYPE, caller.identityId()).filter(Identity::admin).isEmpty()) {
-                findings.problem(Place.FILE, "you would no longer be an administrator: give your identity 'isAdmin: true', or let another administrator apply the file");
+            if (draft.entities()
+                    .get(Identities.TYPE, caller.identityId())
+                    .filter(Identity::admin)
+                    .isEmpty()) {
+                findings.problem(
+                        Place.FILE,
+                        "you would no longer be an administrator: give your identity 'isAdmin: true', or let another administrator apply the file");
             }
         });
     }

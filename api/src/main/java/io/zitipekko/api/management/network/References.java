@@ -74,7 +74,8 @@ final class References {
         }
         failures++;
         if (found.isPresent()) {
-            findings.problem(at, section.noun() + " '" + name + "' would be deleted: declare it again, or do not refer to it");
+            findings.problem(
+                    at, section.noun() + " '" + name + "' would be deleted: declare it again, or do not refer to it");
         } else if (!broken.test(sectionKey, name)) {
             findings.problem(at, missing(section, name));
         }
@@ -83,7 +84,8 @@ final class References {
 
     private String missing(Section<?> section, String name) {
         boolean identity = section.key().equals(Sections.IDENTITIES);
-        if (identity && sections.get(Sections.ROUTERS).find(entities.get(), name).isPresent()) {
+        if (identity
+                && sections.get(Sections.ROUTERS).find(entities.get(), name).isPresent()) {
             return "router '" + name + "' has no tunneler: enable it with 'edge update edge-router " + name
                     + " --tunneler-enabled', or with isTunnelerEnabled in the file";
         }

@@ -60,7 +60,11 @@ final class Sections {
         add(IDENTITIES, "identity", new IdentityResource(context), Identity::name);
         add(SERVICE_POLICIES, "service-policy", new ServicePolicyResource(context), ServicePolicy::name);
         add(ROUTER_POLICIES, "edge-router-policy", new EdgeRouterPolicyResource(context), EdgeRouterPolicy::name);
-        add(SERVICE_ROUTER_POLICIES, "service-edge-router-policy", new ServiceEdgeRouterPolicyResource(context), ServiceEdgeRouterPolicy::name);
+        add(
+                SERVICE_ROUTER_POLICIES,
+                "service-edge-router-policy",
+                new ServiceEdgeRouterPolicyResource(context),
+                ServiceEdgeRouterPolicy::name);
     }
 
     private <E extends Entity> void add(String key, String noun, EntityResource<E> resource, Function<E, String> name) {

@@ -58,7 +58,8 @@ public final class Shape {
     /** The schema as a file. */
     public static byte[] schema() {
         try (InputStream in = Shape.class.getResourceAsStream("network.schema.json")) {
-            return Objects.requireNonNull(in, "network.schema.json is missing from the distribution").readAllBytes();
+            return Objects.requireNonNull(in, "network.schema.json is missing from the distribution")
+                    .readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -175,12 +176,15 @@ public final class Shape {
 
     /** The keys that people write. */
     List<String> keys() {
-        return properties.keySet().stream().filter(key -> !member(key).is("readOnly")).toList();
+        return properties.keySet().stream()
+                .filter(key -> !member(key).is("readOnly"))
+                .toList();
     }
 
     private String expected() {
         if (node.has("enum")) {
-            return "one of " + node.path("enum").valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+            return "one of "
+                    + node.path("enum").valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
         }
         return switch (types.iterator().next()) {
             case "object" -> "keys with values";

@@ -53,8 +53,9 @@ record Target(List<String> protocols, String address, List<Ports> ports) {
     static Target parse(String text) {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
-            throw new IllegalArgumentException("'" + text
-                    + "' (expected: e.g. 5432, 10.0.0.5:5432, udp:10.0.0.2:53, nas.lan:8000-8100, [::1]:80 or 10.0.0.0/24)");
+            throw new IllegalArgumentException(
+                    "'" + text
+                            + "' (expected: e.g. 5432, 10.0.0.5:5432, udp:10.0.0.2:53, nas.lan:8000-8100, [::1]:80 or 10.0.0.0/24)");
         }
         boolean own = form.group("own") != null;
         String address = own ? "127.0.0.1" : Objects.requireNonNullElse(form.group("v6"), form.group("other"));
@@ -67,12 +68,16 @@ record Target(List<String> protocols, String address, List<Ports> ports) {
         return new Target(
                 protocol != null ? List.of(protocol.toLowerCase(Locale.ROOT).split("\\+")) : ports == null ? BOTH : TCP,
                 address,
-                ports == null ? ALL_PORTS : Stream.of(ports.split(",")).map(Target::range).toList());
+                ports == null
+                        ? ALL_PORTS
+                        : Stream.of(ports.split(",")).map(Target::range).toList());
     }
 
     private static Ports range(String text) {
         int dash = text.indexOf('-');
-        return new Ports(Integer.parseInt(dash < 0 ? text : text.substring(0, dash)), Integer.parseInt(text.substring(dash + 1)));
+        return new Ports(
+                Integer.parseInt(dash < 0 ? text : text.substring(0, dash)),
+                Integer.parseInt(text.substring(dash + 1)));
     }
 
     /** @throws IllegalArgumentException if the text is no DNS name, wildcard domain, IP address or subnet */
@@ -91,7 +96,8 @@ record Target(List<String> protocols, String address, List<Ports> ports) {
             int hostBits = length.matches("\\d{1,3}") ? address.length * Byte.SIZE - Integer.parseInt(length) : -1;
             int lowest = new BigInteger(1, address).getLowestSetBit();
             if (hostBits < 0 || lowest >= 0 && lowest < hostBits) {
-                throw new IllegalArgumentException("'" + text + "' is not a subnet (expected: its first address, e.g. 10.0.0.0/24)");
+                throw new IllegalArgumentException(
+                        "'" + text + "' is not a subnet (expected: its first address, e.g. 10.0.0.0/24)");
             }
         }
     }
@@ -99,7 +105,8 @@ record Target(List<String> protocols, String address, List<Ports> ports) {
     /** The JDK looks up neither a valid IPv4 address nor a text in brackets. */
     private static byte[] literal(String host) {
         try {
-            return InetAddress.getByName(IPV4.matcher(host).matches() ? host : "[" + host + "]").getAddress();
+            return InetAddress.getByName(IPV4.matcher(host).matches() ? host : "[" + host + "]")
+                    .getAddress();
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("'" + host + "' is not an IP address", e);
         }
@@ -155,12 +162,21 @@ record Target(List<String> protocols, String address, List<Ports> ports) {
         return new Target(
                 host.has("protocol")
                         ? List.of(host.path("protocol").asText())
-                        : host.path("allowedProtocols").valueStream().map(JsonNode::asText).toList(),
-                (host.has("address") ? host.path("address") : host.path("allowedAddresses").path(0)).asText(),
+                        : host.path("allowedProtocols")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList(),
+                (host.has("address")
+                                ? host.path("address")
+                                : host.path("allowedAddresses").path(0))
+                        .asText(),
                 host.has("port")
                         ? List.of(new Ports(port, port))
-                        : host.path("allowedPortRanges").valueStream()
-                                .map(range -> new Ports(range.path("low").asInt(), range.path("high").asInt()))
+                        : host.path("allowedPortRanges")
+                                .valueStream()
+                                .map(range -> new Ports(
+                                        range.path("low").asInt(),
+                                        range.path("high").asInt()))
                                 .toList());
     }
 

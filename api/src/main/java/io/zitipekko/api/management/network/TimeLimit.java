@@ -14,8 +14,10 @@ final class TimeLimit {
     void check() {
         if (System.nanoTime() - end >= 0) {
             throw ApiErrors.timeout()
-                    .because("UNHANDLED", "planning takes more than " + LONGEST.toSeconds()
-                            + " s, so no change was made: split the file, or retry when the controller is less busy");
+                    .because(
+                            "UNHANDLED",
+                            "planning takes more than " + LONGEST.toSeconds()
+                                    + " s, so no change was made: split the file, or retry when the controller is less busy");
         }
     }
 }

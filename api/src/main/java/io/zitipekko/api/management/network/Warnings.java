@@ -31,7 +31,8 @@ final class Warnings {
         }
         file.entries(Sections.IDENTITIES).forEach(this::checkDisabled);
         boolean restricted = entities.all(EdgeRouterPolicies.TYPE).stream()
-                .anyMatch(policy -> !policy.meta().system() && !policy.edgeRouterRoles().contains(RoleExpression.ALL));
+                .anyMatch(policy ->
+                        !policy.meta().system() && !policy.edgeRouterRoles().contains(RoleExpression.ALL));
         for (Exposure exposure : exposed) {
             Place at = Exposure.place(exposure.service());
             if (exposure.list("allow").isEmpty()) {
@@ -41,7 +42,9 @@ final class Warnings {
                 findings.warning(at.key("on"), "is empty, so it allows nobody to host '" + exposure.service() + "'");
             }
             if (restricted && !exposure.fields().has("via")) {
-                findings.warning(at.key("via"), "is not set, so clients and hosts may use every router, although other policies of this network choose among them");
+                findings.warning(
+                        at.key("via"),
+                        "is not set, so clients and hosts may use every router, although other policies of this network choose among them");
             }
         }
     }
@@ -49,9 +52,13 @@ final class Warnings {
     private void checkRoles(Entry entry, String key, Section<?> selected) {
         for (JsonNode value : entry.fields().path(key)) {
             String role = value.asText();
-            if (role.startsWith("#") && !role.equals(RoleExpression.ALL) && !selected.hasAttribute(entities, role.substring(1))) {
-                findings.warning(entry.placeOf(key), "'" + role + "' selects nothing: no " + selected.noun()
-                        + " has the role attribute '" + role.substring(1) + "' yet");
+            if (role.startsWith("#")
+                    && !role.equals(RoleExpression.ALL)
+                    && !selected.hasAttribute(entities, role.substring(1))) {
+                findings.warning(
+                        entry.placeOf(key),
+                        "'" + role + "' selects nothing: no " + selected.noun() + " has the role attribute '"
+                                + role.substring(1) + "' yet");
             }
         }
     }
@@ -61,7 +68,9 @@ final class Warnings {
                 .filter(identity -> identity.disabledAt() == null)
                 .isPresent();
         if (enabled && entry.fields().path("disabled").asBoolean()) {
-            findings.warning(entry.placeOf("disabled"), "identity '" + entry.name() + "' stays enabled: a file cannot disable an identity");
+            findings.warning(
+                    entry.placeOf("disabled"),
+                    "identity '" + entry.name() + "' stays enabled: a file cannot disable an identity");
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.zitipekko.api.management.network;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.ModelView;
@@ -30,8 +33,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Network files at the REST API. The JSON here has single quotes. */
 class NetworkApiTest {
@@ -41,7 +42,9 @@ class NetworkApiTest {
     @BeforeAll
     static void start() {
         world = new ManagementWorld();
-        apply("{'edgeRouters': {'r1': {'isTunnelerEnabled': true}, 'plain': {}}, 'identities': {'db1': {}, 'alice': {'roleAttributes': 'staff'}, 'bob': {}}}", "");
+        apply(
+                "{'edgeRouters': {'r1': {'isTunnelerEnabled': true}, 'plain': {}}, 'identities': {'db1': {}, 'alice': {'roleAttributes': 'staff'}, 'bob': {}}}",
+                "");
     }
 
     @AfterAll
@@ -57,13 +60,17 @@ class NetworkApiTest {
 
         assertThat(pairs(made, "gains")).containsExactlyInAnyOrder("alice Dial db", "db1 Bind db");
         assertThat(config("db.host")).isEqualTo(json("{'protocol': 'tcp', 'address': '127.0.0.1', 'port': 5432}"));
-        assertThat(config("db.intercept")).isEqualTo(json("{'protocols': ['tcp'], 'addresses': ['db.ziti'], 'portRanges': [{'low': 5432, 'high': 5432}]}"));
+        assertThat(config("db.intercept"))
+                .isEqualTo(
+                        json(
+                                "{'protocols': ['tcp'], 'addresses': ['db.ziti'], 'portRanges': [{'low': 5432, 'high': 5432}]}"));
 
         JsonNode changed = apply("{'expose': {'db': {'allow': 'bob'}}}", ", 'merge': true");
 
         assertThat(pairs(changed, "gains")).containsExactly("bob Dial db");
         assertThat(pairs(changed, "loses")).containsExactly("alice Dial db");
-        assertThat(world.get("network").data().at("/expose/db")).isEqualTo(json("{'on': 'db1', 'to': '127.0.0.1:5432', 'allow': 'bob'}"));
+        assertThat(world.get("network").data().at("/expose/db"))
+                .isEqualTo(json("{'on': 'db1', 'to': '127.0.0.1:5432', 'allow': 'bob'}"));
 
         apply("{}", ", 'unexpose': ['db']");
 
@@ -74,68 +81,118 @@ class NetworkApiTest {
     void aRouterHostsASubnetWithAllPorts() {
         apply("{'expose': {'lan': {'on': 'r1', 'to': '10.0.0.0/24', 'allow': 'alice'}}}", "");
 
-        assertThat(config("lan.host")).isEqualTo(json("{'forwardProtocol': true, 'allowedProtocols': ['tcp', 'udp'], 'forwardAddress': true,"
-                + " 'allowedAddresses': ['10.0.0.0/24'], 'forwardPort': true, 'allowedPortRanges': [{'low': 1, 'high': 65535}]}"));
+        assertThat(config("lan.host"))
+                .isEqualTo(
+                        json(
+                                "{'forwardProtocol': true, 'allowedProtocols': ['tcp', 'udp'], 'forwardAddress': true,"
+                                        + " 'allowedAddresses': ['10.0.0.0/24'], 'forwardPort': true, 'allowedPortRanges': [{'low': 1, 'high': 65535}]}"));
         assertThat(config("lan.intercept").path("addresses")).isEqualTo(json("['10.0.0.0/24']"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"udp:10.0.0.2:53", "tcp+udp:nas.lan:80,8000-8100", "[::1]:80", "fd00::/64", "tcp:10.0.0.0/8", "10.0.0.0/8:22", "*.corp.example:443"})
+    @ValueSource(
+            strings = {
+                "udp:10.0.0.2:53",
+                "tcp+udp:nas.lan:80,8000-8100",
+                "[::1]:80",
+                "fd00::/64",
+                "tcp:10.0.0.0/8",
+                "10.0.0.0/8:22",
+                "*.corp.example:443"
+            })
     void aTargetIsReadBackFromItsConfig(String text) {
         assertThat(Target.of(Target.parse(text).hostConfig())).hasToString(text);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"db.lan", "0", "65536", "90-80", "10.0.0.5/24", "10.0.0.0/33", "10.0.0.256:80", "010.0.0.1:80", "::1:80", "http://web:80", "sctp:a:1"})
+    @ValueSource(
+            strings = {
+                "db.lan",
+                "0",
+                "65536",
+                "90-80",
+                "10.0.0.5/24",
+                "10.0.0.0/33",
+                "10.0.0.256:80",
+                "010.0.0.1:80",
+                "::1:80",
+                "http://web:80",
+                "sctp:a:1"
+            })
     void aWrongTargetIsRefused(String text) {
         assertThatThrownBy(() -> Target.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void exposeOverwritesNothingThatOthersMade() {
-        apply("{'services': {'taken': {}}, 'expose': {'web': {'on': 'db1', 'to': 80, 'allow': ['#staff', '#night']}}}", "");
-        String policy = world.filtered("service-policies", "name=\"web.dial\"").data().path(0).path("id").asText();
+        apply(
+                "{'services': {'taken': {}}, 'expose': {'web': {'on': 'db1', 'to': 80, 'allow': ['#staff', '#night']}}}",
+                "");
+        String policy = world.filtered("service-policies", "name=\"web.dial\"")
+                .data()
+                .path(0)
+                .path("id")
+                .asText();
         world.patch("service-policies/" + policy, "{\"semantic\": \"AllOf\"}").ok();
 
-        assertThat(problems("{'expose': {'web': {'to': 81}}}", ", 'merge': true")).singleElement().asString().contains("changed by other commands");
-        assertThat(problems("{'expose': {'taken': {'on': 'db1', 'to': 81}}}", "").get(0)).contains("was not made by expose");
-        assertThat(problems("{}", ", 'unexpose': ['taken']")).singleElement().asString().contains("was not made by expose");
-        assertThat(world.get("network").data().at("/servicePolicies/web.dial/semantic").asText()).isEqualTo("AllOf");
+        assertThat(problems("{'expose': {'web': {'to': 81}}}", ", 'merge': true"))
+                .singleElement()
+                .asString()
+                .contains("changed by other commands");
+        assertThat(problems("{'expose': {'taken': {'on': 'db1', 'to': 81}}}", "")
+                        .get(0))
+                .contains("was not made by expose");
+        assertThat(problems("{}", ", 'unexpose': ['taken']"))
+                .singleElement()
+                .asString()
+                .contains("was not made by expose");
+        assertThat(world.get("network")
+                        .data()
+                        .at("/servicePolicies/web.dial/semantic")
+                        .asText())
+                .isEqualTo("AllOf");
     }
 
     @Test
     void allMistakesAreReportedAtOnceAndNothingChanges() {
         long index = world.model.view().index();
 
-        List<String> problems = problems("""
+        List<String> problems = problems(
+                """
                 {'identities': {'good': {}, 'typo': {'roles': []}, 'dear': {'defaultHostingCost': 70000}},
                  'configs': {'c': {'configType': 'host.v1', 'data': {'port': 1}}},
                  'expose': {'one': {'on': 'plain', 'to': 1, 'allow': ['staff', 'typo']}, 'two': {'on': 'db1', 'to': 'db.lan'}},
-                 'tests': ['alice can dial one', 'carol may dial two']}""", "");
+                 'tests': ['alice can dial one', 'carol may dial two']}""",
+                "");
 
-        assertThat(problems).satisfiesExactlyInAnyOrder(
-                each -> assertThat(each).startsWith("/identities/typo/roles unknown key"),
-                each -> assertThat(each).startsWith("/identities/dear/defaultHostingCost"),
-                each -> assertThat(each).startsWith("/configs/c").contains("config data"),
-                each -> assertThat(each).startsWith("/expose/one/on router 'plain' has no tunneler"),
-                each -> assertThat(each).startsWith("/expose/one/allow").contains("write '#staff'"),
-                each -> assertThat(each).startsWith("/expose/two/to").contains("has no port"),
-                each -> assertThat(each).startsWith("/tests/0").contains("WHO may [not]"),
-                each -> assertThat(each).startsWith("/tests/1 no identity is named 'carol'"));
+        assertThat(problems)
+                .satisfiesExactlyInAnyOrder(
+                        each -> assertThat(each).startsWith("/identities/typo/roles unknown key"),
+                        each -> assertThat(each).startsWith("/identities/dear/defaultHostingCost"),
+                        each -> assertThat(each).startsWith("/configs/c").contains("config data"),
+                        each -> assertThat(each).startsWith("/expose/one/on router 'plain' has no tunneler"),
+                        each -> assertThat(each).startsWith("/expose/one/allow").contains("write '#staff'"),
+                        each -> assertThat(each).startsWith("/expose/two/to").contains("has no port"),
+                        each -> assertThat(each).startsWith("/tests/0").contains("WHO may [not]"),
+                        each -> assertThat(each).startsWith("/tests/1 no identity is named 'carol'"));
         assertThat(world.model.view().index()).isEqualTo(index);
     }
 
     @Test
     void aFailingTestStopsApplyEvenIfNobodyHasTheAttributeYet() {
-        List<String> problems = problems("""
+        List<String> problems = problems(
+                """
                 {'expose': {'wiki': {'on': 'db1', 'to': 80, 'allow': '#all'}, 'far': {'on': 'db1', 'to': 80, 'allow': 'bob', 'via': []}},
-                 'tests': ['alice may dial wiki', '#guests may not dial wiki', 'alice may bind wiki', 'bob may dial far']}""", "");
+                 'tests': ['alice may dial wiki', '#guests may not dial wiki', 'alice may bind wiki', 'bob may dial far']}""",
+                "");
 
-        assertThat(problems).satisfiesExactlyInAnyOrder(
-                each -> assertThat(each).startsWith("/tests/1").contains("a new identity with #guests"),
-                each -> assertThat(each).startsWith("/tests/2").contains("no Bind policy"),
-                each -> assertThat(each).startsWith("/tests/3").contains("no router in common"));
-        assertThat(world.model.view().find(Services.TYPE, Services.BY_NAME, "wiki")).isEmpty();
+        assertThat(problems)
+                .satisfiesExactlyInAnyOrder(
+                        each -> assertThat(each).startsWith("/tests/1").contains("a new identity with #guests"),
+                        each -> assertThat(each).startsWith("/tests/2").contains("no Bind policy"),
+                        each -> assertThat(each).startsWith("/tests/3").contains("no router in common"));
+        assertThat(world.model.view().find(Services.TYPE, Services.BY_NAME, "wiki"))
+                .isEmpty();
     }
 
     @Test
@@ -145,11 +202,17 @@ class NetworkApiTest {
 
         assertThat(apply("{'name': 'mine'}", "").path("changes")).isEmpty();
         assertThat(problems("{}", ", 'prune': true")).singleElement().asString().contains("name: office");
-        assertThat(problems("{'name': 'mine', 'edgeRouterPolicies': {'p': {'identityRoles': 'old'}}}", ", 'prune': true"))
-                .singleElement().asString().contains("would be deleted");
+        assertThat(problems(
+                        "{'name': 'mine', 'edgeRouterPolicies': {'p': {'identityRoles': 'old'}}}", ", 'prune': true"))
+                .singleElement()
+                .asString()
+                .contains("would be deleted");
         JsonNode pruned = apply("{'name': 'mine', 'identities': {'renamed': {'externalId': 'x'}}}", ", 'prune': true");
 
-        assertThat(pruned.path("changes").valueStream().map(change -> change.path("action").asText() + " " + change.path("name").asText()))
+        assertThat(pruned.path("changes")
+                        .valueStream()
+                        .map(change -> change.path("action").asText() + " "
+                                + change.path("name").asText()))
                 .containsExactly("delete old", "create renamed");
     }
 
@@ -168,7 +231,9 @@ class NetworkApiTest {
 
     @Test
     void everyKindSurvivesBothExportsWithoutIdsOrTokens() {
-        ObjectNode file = (ObjectNode) json("""
+        ObjectNode file = (ObjectNode)
+                json(
+                        """
                 {'authPolicies': {'sso': {'primary': {'extJwt': {'allowed': true, 'allowedSigners': ['idp']}}, 'secondary': {'requireExtJwtSigner': 'idp'}}},
                  'externalJwtSigners': {'idp': {'issuer': 'i', 'audience': 'a', 'jwksEndpoint': 'https://idp.example.net/keys', 'enrollAuthPolicy': 'sso'}},
                  'configTypes': {'own.v1': {'schema': {'type': 'object'}}},
@@ -178,15 +243,27 @@ class NetworkApiTest {
                    'agent': {'typeId': 'PROCESS', 'process': {'osType': 'Linux', 'path': '/a'}}},
                  'identities': {'#odd': {'authPolicy': 'sso', 'serviceHostingCosts': {'svc': 7}, 'appData': {'k': 'v'}}},
                  'servicePolicies': {'odd': {'type': 'Dial', 'identityRoles': ['@#odd'], 'serviceRoles': ['svc'], 'postureCheckRoles': ['linux']}}}""");
-        file.putObject("certificateAuthorities").putObject("corp").put("certPem", Pem.write(List.of(CertificateAuthority.selfSignedRoot(
-                CertificateSubject.commonName("corp"), KeyPairs.p256(), "test", Duration.ofDays(1)).certificate())));
-        world.post("identities", "{\"name\": \"invited\", \"type\": \"Default\", \"isAdmin\": false, \"enrollment\": {\"ott\": true}}").id();
+        file.putObject("certificateAuthorities")
+                .putObject("corp")
+                .put(
+                        "certPem",
+                        Pem.write(List.of(CertificateAuthority.selfSignedRoot(
+                                        CertificateSubject.commonName("corp"),
+                                        KeyPairs.p256(),
+                                        "test",
+                                        Duration.ofDays(1))
+                                .certificate())));
+        world.post(
+                        "identities",
+                        "{\"name\": \"invited\", \"type\": \"Default\", \"isAdmin\": false, \"enrollment\": {\"ott\": true}}")
+                .id();
         send("apply", Json.object().set("file", file)).ok();
 
         JsonNode exported = world.get("network").data();
 
-        file.properties().forEach(section -> section.getValue().properties().forEach(entity ->
-                assertThat(exported.path(section.getKey()).path(entity.getKey())).isEqualTo(entity.getValue())));
+        file.properties().forEach(section -> section.getValue().properties().forEach(entity -> assertThat(
+                        exported.path(section.getKey()).path(entity.getKey()))
+                .isEqualTo(entity.getValue())));
         assertThat(exported.toString()).doesNotContainPattern("\\bc[0-9a-z]{24}\\b|eyJ");
         assertExportsChangeNothing();
     }
@@ -197,7 +274,8 @@ class NetworkApiTest {
         Random random = new Random(32);
         int changedPairs = 0;
         for (int round = 0; round < 25; round++) {
-            ObjectNode request = Json.object().put("prune", true).put("all", true).set("file", randomFile(random));
+            ObjectNode request =
+                    Json.object().put("prune", true).put("all", true).set("file", randomFile(random));
             Set<String> before = allowed();
 
             JsonNode plan = send("plan", request).data();
@@ -208,7 +286,8 @@ class NetworkApiTest {
             assertThat(pairs(plan, "loses")).isEqualTo(without(before, after));
             assertThat(send("plan", request).data().path("changes")).isEmpty();
             assertExportsChangeNothing();
-            changedPairs += without(after, before).size() + without(before, after).size();
+            changedPairs +=
+                    without(after, before).size() + without(before, after).size();
         }
         apply("{'name': 'random'}", ", 'prune': true");
         assertThat(changedPairs).isGreaterThan(200);
@@ -220,16 +299,22 @@ class NetworkApiTest {
         List<String> services = members(file, "services", "s", 6, random);
         List<String> routers = members(file, "edgeRouters", "e", 3, random);
         for (int i = 0; i < 8; i++) {
-            ObjectNode policy = policy(file, "servicePolicies", "p" + i, random).put("type", random.nextBoolean() ? "Dial" : "Bind");
+            ObjectNode policy = policy(file, "servicePolicies", "p" + i, random)
+                    .put("type", random.nextBoolean() ? "Dial" : "Bind");
             policy.set("identityRoles", roles(identities, random));
             policy.set("serviceRoles", roles(services, random));
         }
         for (int i = 0; i < 2; i++) {
-            policy(file, "edgeRouterPolicies", "p" + i, random).<ObjectNode>set("identityRoles", roles(identities, random)).set("edgeRouterRoles", roles(routers, random));
-            policy(file, "serviceEdgeRouterPolicies", "p" + i, random).<ObjectNode>set("serviceRoles", roles(services, random)).set("edgeRouterRoles", roles(routers, random));
+            policy(file, "edgeRouterPolicies", "p" + i, random)
+                    .<ObjectNode>set("identityRoles", roles(identities, random))
+                    .set("edgeRouterRoles", roles(routers, random));
+            policy(file, "serviceEdgeRouterPolicies", "p" + i, random)
+                    .<ObjectNode>set("serviceRoles", roles(services, random))
+                    .set("edgeRouterRoles", roles(routers, random));
         }
         for (String name : some(List.of("x1", "x2"), random)) {
-            ObjectNode exposed = file.withObjectProperty("expose").putObject(name).put("to", 1 + random.nextInt(3));
+            ObjectNode exposed =
+                    file.withObjectProperty("expose").putObject(name).put("to", 1 + random.nextInt(3));
             exposed.set("on", roles(identities, random));
             exposed.set("allow", roles(identities, random));
             exposed.set("via", roles(routers, random));
@@ -238,9 +323,12 @@ class NetworkApiTest {
     }
 
     private static List<String> members(ObjectNode file, String section, String prefix, int most, Random random) {
-        List<String> names = some(IntStream.range(0, most).mapToObj(i -> prefix + i).toList(), random);
+        List<String> names =
+                some(IntStream.range(0, most).mapToObj(i -> prefix + i).toList(), random);
         for (String name : names) {
-            ObjectNode entity = file.withObjectProperty(section).putObject(name).set("roleAttributes", Json.tree(some(ATTRIBUTES, random)));
+            ObjectNode entity = file.withObjectProperty(section)
+                    .putObject(name)
+                    .set("roleAttributes", Json.tree(some(ATTRIBUTES, random)));
             if (section.equals("edgeRouters")) {
                 entity.put("isTunnelerEnabled", random.nextBoolean()).put("disabled", random.nextInt(5) == 0);
             }
@@ -249,13 +337,19 @@ class NetworkApiTest {
     }
 
     private static ObjectNode policy(ObjectNode file, String section, String name, Random random) {
-        return file.withObjectProperty(section).putObject(name).put("semantic", random.nextBoolean() ? "AnyOf" : "AllOf");
+        return file.withObjectProperty(section)
+                .putObject(name)
+                .put("semantic", random.nextBoolean() ? "AnyOf" : "AllOf");
     }
 
     private static JsonNode roles(List<String> names, Random random) {
-        return Json.tree(random.nextInt(5) == 0
-                ? List.of("#all")
-                : Stream.concat(some(ATTRIBUTES, random).stream().map(attribute -> "#" + attribute), some(some(names, random), random).stream()).toList());
+        return Json.tree(
+                random.nextInt(5) == 0
+                        ? List.of("#all")
+                        : Stream.concat(
+                                        some(ATTRIBUTES, random).stream().map(attribute -> "#" + attribute),
+                                        some(some(names, random), random).stream())
+                                .toList());
     }
 
     private static List<String> some(List<String> all, Random random) {
@@ -269,7 +363,8 @@ class NetworkApiTest {
         for (Identity identity : view.all(Identities.TYPE)) {
             for (Service service : view.all(Services.TYPE)) {
                 boolean routed = view.all(EdgeRouters.TYPE).stream()
-                        .anyMatch(router -> !router.disabled() && view.policies().mayUse(identity.id(), service.id(), router.id()));
+                        .anyMatch(router ->
+                                !router.disabled() && view.policies().mayUse(identity.id(), service.id(), router.id()));
                 Stream.of(PolicyType.DIAL, PolicyType.BIND)
                         .filter(type -> routed && view.policies().allows(identity.id(), service.id(), type))
                         .forEach(type -> pairs.add(identity.name() + " " + Words.of(type) + " " + service.name()));
@@ -285,17 +380,21 @@ class NetworkApiTest {
     private static Set<String> pairs(JsonNode report, String effect) {
         Set<String> pairs = new HashSet<>();
         for (JsonNode group : report.path("access").path(effect).path("groups")) {
-            group.path("identities").forEach(identity -> group.path("services").forEach(service ->
-                    pairs.add(identity.asText() + " " + group.path("type").asText() + " " + service.asText())));
+            group.path("identities").forEach(identity -> group.path("services")
+                    .forEach(service -> pairs.add(
+                            identity.asText() + " " + group.path("type").asText() + " " + service.asText())));
         }
-        assertThat(pairs).hasSize(report.path("access").path(effect).path("pairs").asInt());
+        assertThat(pairs)
+                .hasSize(report.path("access").path(effect).path("pairs").asInt());
         return pairs;
     }
 
     private static void assertExportsChangeNothing() {
         long index = world.model.view().index();
         for (String export : List.of("network", "network?format=openziti")) {
-            JsonNode report = send("apply", Json.object().set("file", world.get(export).data())).data();
+            JsonNode report = send(
+                            "apply", Json.object().set("file", world.get(export).data()))
+                    .data();
             assertThat(report.path("changes")).as(export).isEmpty();
         }
         assertThat(world.model.view().index()).isEqualTo(index);
@@ -310,9 +409,13 @@ class NetworkApiTest {
     }
 
     private static List<String> problems(String file, String options) {
-        return send("apply", json("{'file': " + file + options + "}")).refused(400, "COULD_NOT_VALIDATE").json()
-                .at("/error/cause/data/problems").valueStream()
-                .map(problem -> problem.path("pointer").asText() + " " + problem.path("message").asText())
+        return send("apply", json("{'file': " + file + options + "}"))
+                .refused(400, "COULD_NOT_VALIDATE")
+                .json()
+                .at("/error/cause/data/problems")
+                .valueStream()
+                .map(problem -> problem.path("pointer").asText() + " "
+                        + problem.path("message").asText())
                 .toList();
     }
 

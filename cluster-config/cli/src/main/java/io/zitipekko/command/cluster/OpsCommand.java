@@ -10,6 +10,7 @@ import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.TableOutput;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.network.OpenZitiFiles;
 import io.zitipekko.command.ops.ConfigureConsole;
 import io.zitipekko.command.ops.UnwrapCommand;
 import io.zitipekko.command.ops.VerifyCommand;
@@ -26,8 +27,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ops cluster …}: the controllers of a network, over the API with the saved log-in. */
-@Command(name = "ops", description = "Operate the controller cluster, and verify a network.")
-@Subcommands({OpsCommand.Cluster.class, VerifyCommand.class, ConfigureConsole.Group.class, UnwrapCommand.class})
+@Command(name = "ops", description = "Operate the controller cluster, and verify, export or import a network.")
+@Subcommands({
+    OpsCommand.Cluster.class,
+    VerifyCommand.class,
+    ConfigureConsole.Group.class,
+    UnwrapCommand.class,
+    OpenZitiFiles.Export.class,
+    OpenZitiFiles.Import.class
+})
 public final class OpsCommand {
     private OpsCommand() {}
 

@@ -12,12 +12,12 @@ import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 
 /** A controller of ours, at which an administrator is logged in with the command line. */
-final class AdministeredNetwork {
+public final class AdministeredNetwork {
     static final String PASSWORD = "edge-commands";
 
     private AdministeredNetwork() {}
 
-    static LocalNetwork start(Path folder) {
+    public static LocalNetwork start(Path folder) {
         return start(folder, 1);
     }
 
@@ -40,7 +40,7 @@ final class AdministeredNetwork {
     }
 
     /** @param network null if its start failed */
-    static void stop(@Nullable LocalNetwork network) {
+    public static void stop(@Nullable LocalNetwork network) {
         System.clearProperty(SavedLogin.FOLDER);
         if (network != null) {
             network.close();

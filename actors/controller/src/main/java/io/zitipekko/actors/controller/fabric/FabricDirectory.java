@@ -1,16 +1,15 @@
 package io.zitipekko.actors.controller.fabric;
 
-import java.time.Instant;
-import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.controller.fabric.control.tap.ControlTaps;
 import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -20,6 +19,7 @@ import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

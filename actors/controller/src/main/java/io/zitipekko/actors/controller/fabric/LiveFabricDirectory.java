@@ -1,11 +1,8 @@
 package io.zitipekko.actors.controller.fabric;
 
-import io.zitipekko.actors.controller.fabric.circuit.CircuitAccess;
-import java.time.Instant;
-import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.controller.status.LostCircuit;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.FabricDirectory.Inspection;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitAccess;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitUpdate;
@@ -20,8 +17,10 @@ import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.LostCircuit;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -39,6 +38,7 @@ import io.zitipekko.transport.control.proto.edge.RouterDataModelValidateResponse
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

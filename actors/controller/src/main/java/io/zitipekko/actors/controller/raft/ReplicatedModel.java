@@ -1,10 +1,10 @@
 package io.zitipekko.actors.controller.raft;
 
-import io.zitipekko.actors.controller.raft.entry.CompressedSets;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.KnownControllers;
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.actors.controller.raft.artery.ArteryPeers;
+import io.zitipekko.actors.controller.raft.entry.CompressedSets;
 import io.zitipekko.actors.controller.raft.entry.LogChecksums;
 import io.zitipekko.actors.controller.raft.entry.Replica;
 import io.zitipekko.actors.controller.raft.folder.LogOrigin;

@@ -32,7 +32,8 @@ public final class CircuitAccess {
     public static Optional<String> lost(CircuitUpdate circuit, ModelView view, Instant now) {
         return circuit.toDial(view)
                 .map(dial -> dialerLost(dial, new RouterId(circuit.nodes().get(0)), view, now)
-                        .or(() -> hostLost(new CircuitTable.Ends(circuit.toPlan(), circuit.hostedBy()), dial, view, now)))
+                        .or(() ->
+                                hostLost(new CircuitTable.Ends(circuit.toPlan(), circuit.hostedBy()), dial, view, now)))
                 .orElse(Optional.of("its service was deleted"));
     }
 

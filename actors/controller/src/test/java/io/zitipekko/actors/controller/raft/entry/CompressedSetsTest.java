@@ -1,8 +1,11 @@
 package io.zitipekko.actors.controller.raft.entry;
 
-import io.zitipekko.actors.model.Samples;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Controllers;
@@ -16,15 +19,21 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class CompressedSetsTest {
     private static final Proposal LONG = new Proposal(
-            IntStream.range(0, 700).<Change>mapToObj(i -> new Change.Put<>(
-                    Identities.TYPE,
-                    Identities.unconfigured(new IdentityId("i" + i), Entity.Meta.created(Instant.EPOCH, Map.of("note", "x".repeat(10_000))), "i" + i, Identities.TYPE_DEFAULT, Set.of(), null),
-                    null)).toList(),
+            IntStream.range(0, 700)
+                    .<Change>mapToObj(i -> new Change.Put<>(
+                            Identities.TYPE,
+                            Identities.unconfigured(
+                                    new IdentityId("i" + i),
+                                    Entity.Meta.created(Instant.EPOCH, Map.of("note", "x".repeat(10_000))),
+                                    "i" + i,
+                                    Identities.TYPE_DEFAULT,
+                                    Set.of(),
+                                    null),
+                            null))
+                    .toList(),
             Proposal.Author.CONTROLLER);
 
     @Test
@@ -47,10 +56,15 @@ class CompressedSetsTest {
 
     @Test
     void anOlderControllerNeverGetsOne() {
-        EntityTables entities = EntityTables.EMPTY.with(new Change.Put<>(Controllers.TYPE, Samples.controller("old").with().version("ziti-pekko-0.1.0").build(), null));
+        EntityTables entities = EntityTables.EMPTY.with(new Change.Put<>(
+                Controllers.TYPE,
+                Samples.controller("old").with().version("ziti-pekko-0.1.0").build(),
+                null));
 
-        assertThatThrownBy(() -> CompressedSets.checkSendable(LONG, entities)).hasMessageContaining("upgrade controller 'old'");
-        assertThatThrownBy(() -> CompressedSets.forEntry(new byte[LogEntry.MAX_BYTES], entities)).hasMessageContaining("upgrade controller 'old'");
+        assertThatThrownBy(() -> CompressedSets.checkSendable(LONG, entities))
+                .hasMessageContaining("upgrade controller 'old'");
+        assertThatThrownBy(() -> CompressedSets.forEntry(new byte[LogEntry.MAX_BYTES], entities))
+                .hasMessageContaining("upgrade controller 'old'");
     }
 
     @Test
@@ -58,6 +72,7 @@ class CompressedSetsTest {
         byte[] noise = new byte[LogEntry.MAX_BYTES];
         new Random(1).nextBytes(noise);
 
-        assertThatThrownBy(() -> CompressedSets.forEntry(noise, EntityTables.EMPTY)).hasMessageContainingAll("after compression", "split it");
+        assertThatThrownBy(() -> CompressedSets.forEntry(noise, EntityTables.EMPTY))
+                .hasMessageContainingAll("after compression", "split it");
     }
 }

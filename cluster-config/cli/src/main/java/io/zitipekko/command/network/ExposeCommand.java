@@ -1,0 +1,135 @@
+package io.zitipekko.command.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.RoleAttributes;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code expose}: a network file with one service in short form. */
+@Command(
+        name = "expose",
+        description = "Make a server reachable as a private service. Creates the service with its configs and policies."
+                + " A second call changes the options that it names; '' clears one.",
+        footer = "%nExample:%n  ziti-pekko expose db --on db1 --to 127.0.0.1:5432 --allow '#staff'")
+public final class ExposeCommand extends ServiceCommand {
+    @Option(
+            names = "--on",
+            split = ",",
+            paramLabel = "HOST",
+            description = "Who hosts the service: identities, routers with a tunneler, or '#attribute'.")
+    @Nullable
+    List<String> on;
+
+    @Option(
+            names = "--to",
+            paramLabel = "TARGET",
+            description = "Where the hosts connect to: 5432, 10.0.0.5:5432, udp:10.0.0.2:53, tcp+udp:nas.lan:8000-8100,"
+                    + " or a subnet such as 10.0.0.0/24.")
+    @Nullable
+    String to;
+
+    @Option(
+            names = "--allow",
+            split = ",",
+            paramLabel = "WHO",
+            description = "Who may dial it: identities, '#attribute' or '#all'.")
+    @Nullable
+    List<String> allow;
+
+    @Option(
+            names = "--name",
+            split = ",",
+            paramLabel = "NAME",
+            description = "DNS names or IP addresses that clients use (default: SERVICE.ziti).")
+    @Nullable
+    List<String> name;
+
+    @Option(names = "--port", paramLabel = "PORT", description = "The port that clients use (default: the target's).")
+    @Nullable
+    String port;
+
+    @Option(
+            names = "--via",
+            split = ",",
+            paramLabel = "ROUTER",
+            description =
+                    "Routers that its clients and hosts may use (default: '#all'). '' creates no router policies.")
+    @Nullable
+    List<String> via;
+
+    @Option(
+            names = "--posture",
+            split = ",",
+            paramLabel = "CHECK",
+            description = "Posture checks that clients must pass.")
+    @Nullable
+    List<String> posture;
+
+    @Option(names = "--configs", split = ",", paramLabel = "CONFIG", description = "Further configs of the service.")
+    @Nullable
+    List<String> configs;
+
+    @Mixin
+    RoleAttributes attributes = new RoleAttributes();
+
+    @Option(
+            names = "--replace",
+            description = "Reset the options that this call does not name, and undo changes by other commands.")
+    boolean replace;
+
+    @Override
+    ObjectNode request() {
+        ObjectNode request = NetworkApi.request().put("merge", !replace);
+        ObjectNode fields = request.putObject("file").putObject("expose").putObject(service);
+        put(fields, "on", on);
+        put(fields, "allow", allow);
+        put(fields, "name", name);
+        put(fields, "via", via);
+        put(fields, "posture", posture);
+        put(fields, "configs", configs);
+        put(fields, "roleAttributes", attributes.given());
+        if (to != null) {
+            fields.put("to", to);
+        }
+        if (port != null && port.matches("\\d{1,9}")) {
+            fields.put("port", Integer.parseInt(port));
+        } else if (port != null) {
+            fields.put("port", port.isEmpty() ? null : port);
+        }
+        return request;
+    }
+
+    private static void put(ObjectNode fields, String key, @Nullable List<String> values) {
+        if (values != null) {
+            ArrayNode list = fields.putArray(key);
+            values.stream().map(String::strip).filter(value -> !value.isEmpty()).forEach(list::add);
+        }
+    }
+
+    @Override
+    void conclude(JsonNode report) {
+        JsonNode exposed = report.path("exposed");
+        String ports = joined(exposed.path("ports"), ",");
+        PlanOutput.println("Clients reach " + service + " at " + joined(exposed.path("addresses"), " and ")
+                + (ports.matches("\\d+") ? ", port " : ", ports ") + ports + ".");
+        exposed.path("unenrolledHosts")
+                .forEach(host -> PlanOutput.println("Its host " + host.asText()
+                        + " has not enrolled yet: run 'up' there with its token. For a new token: "
+                        + PlanOutput.command("invite", host.asText())));
+        if (!exposed.path("clients").isEmpty()) {
+            PlanOutput.println("Check the whole way with: "
+                    + PlanOutput.command(
+                            "explain", exposed.path("clients").path(0).asText(), service));
+        }
+    }
+
+    private static String joined(JsonNode texts, String separator) {
+        return texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(separator));
+    }
+}

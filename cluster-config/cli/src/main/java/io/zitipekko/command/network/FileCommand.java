@@ -1,0 +1,159 @@
+package io.zitipekko.command.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.edge.login.SavedLogin;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code plan} and {@code apply}. */
+public abstract class FileCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "FILE", description = "The network file: YAML, or a file of 'ziti ops export'.")
+    Path file = Path.of("");
+
+    @Option(
+            names = "--prune",
+            description = "Also delete what an earlier apply of this file created and the file no longer has.")
+    boolean prune;
+
+    @Option(names = "--all", description = "List every change, and more names, instead of the first ones.")
+    boolean all;
+
+    @Mixin
+    JsonOutput json = new JsonOutput();
+
+    @Spec
+    @Nullable
+    CommandSpec spec;
+
+    private final boolean apply;
+
+    private FileCommand(boolean apply) {
+        this.apply = apply;
+    }
+
+    /** Changes nothing. */
+    @Command(
+            name = "plan",
+            description =
+                    "Show what 'apply' would change. Includes who gains and loses which service, and which open connections would close.")
+    public static final class Plan extends FileCommand {
+        Plan() {
+            super(false);
+        }
+    }
+
+    /** Makes all changes or none. */
+    @Command(
+            name = "apply",
+            description =
+                    "Make the network match a file. Makes all changes or none; a mistake or a failing test stops it.")
+    public static final class Apply extends FileCommand {
+        Apply() {
+            super(true);
+        }
+    }
+
+    @Override
+    public Integer call() {
+        NetworkYaml.Document document = NetworkYaml.read(file);
+        ObjectNode request =
+                NetworkApi.request(document.content()).put("prune", prune).put("all", all);
+        return send(
+                new NetworkApi(SavedLogin.load()),
+                document,
+                request,
+                apply,
+                json,
+                Objects.requireNonNull(spec).commandLine().getErr());
+    }
+
+    /** Prints the outcome, and returns the exit code. A file with mistakes of its own is still planned, to find the others. */
+    static int send(
+            NetworkApi api,
+            NetworkYaml.Document document,
+            ObjectNode request,
+            boolean apply,
+            JsonOutput json,
+            PrintWriter err) {
+        JsonNode report = api.send(request, apply && document.mistakes().isEmpty());
+        ToIntFunction<String> lines = document.lines(Stream.of("problems", "warnings")
+                .flatMap(kind -> report.path(kind).valueStream())
+                .map(finding -> finding.path("pointer").asText())
+                .toList());
+        List<Mistake> mistakes = new ArrayList<>(document.mistakes());
+        Set<Integer> explained = mistakes.stream().map(Mistake::line).collect(Collectors.toSet());
+        located(report.path("problems"), lines, "")
+                .filter(mistake -> !explained.contains(mistake.line()))
+                .forEach(mistakes::add);
+
+        PlanOutput output = new PlanOutput(
+                report, apply && mistakes.isEmpty(), request.path("all").asBoolean());
+        if (json.isRequested()) {
+            json.printData(report);
+        } else if (document.mistakes().isEmpty() && (!apply || mistakes.isEmpty())) {
+            output.print();
+        }
+        Path file = document.yaml().file();
+        Stream.concat(located(report.path("warnings"), lines, "warning: "), mistakes.stream())
+                .sorted(Comparator.comparingInt(Mistake::line))
+                .forEach(each -> err.println(
+                        TerminalText.line(file + (each.line() == 0 ? "" : ":" + each.line()) + ": " + each.message())));
+        err.flush();
+        if (!mistakes.isEmpty()) {
+            throw new CommandFailure(file + " has " + PlanOutput.count(mistakes.size(), "problem", "problems")
+                    + (apply ? ", so nothing was changed" : "")
+                    + document.yaml().oddSpace().map(hint -> "; " + hint).orElse(""));
+        }
+        if (!json.isRequested()) {
+            output.printSummary();
+            if (apply) {
+                printNextSteps(output, request.path("createOnly").asBoolean());
+            }
+        }
+        return 0;
+    }
+
+    private static Stream<Mistake> located(JsonNode findings, ToIntFunction<String> lines, String prefix) {
+        return findings.valueStream().map(finding -> {
+            String name = finding.path("name").asText();
+            return new Mistake(
+                    lines.applyAsInt(finding.path("pointer").asText()),
+                    prefix
+                            + (name.isEmpty() ? "" : name + ": ")
+                            + finding.path("message").asText());
+        });
+    }
+
+    private static void printNextSteps(PlanOutput output, boolean imported) {
+        output.firstCreated("identity")
+                .ifPresent(name -> PlanOutput.println(
+                        "Each new identity needs a token, e.g.: " + PlanOutput.command("invite", name)));
+        output.firstCreated("edge-router")
+                .filter(name -> !imported)
+                .ifPresent(name -> PlanOutput.println("Each new router needs a token, e.g.: "
+                        + PlanOutput.command("edge", "re-enroll", "edge-router", name, "-o", "router.jwt")));
+        output.firstCreated("ca")
+                .ifPresent(name -> PlanOutput.println(
+                        "Each new CA must be verified: see " + PlanOutput.command("edge", "verify", "ca", "--help")));
+    }
+}

@@ -1,0 +1,127 @@
+package io.zitipekko.command.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.command.CommandLines;
+import io.zitipekko.command.edge.AdministeredNetwork;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.sdk.socket.ZitiSockets;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands for network files, as a person types them, at a controller with a router. */
+class NetworkFileIT {
+    @TempDir
+    static Path folder;
+
+    private static LocalNetwork network;
+
+    @BeforeAll
+    static void start() {
+        network = AdministeredNetwork.start(folder);
+        network.enrollRouter(0);
+        network.runRouter(0);
+    }
+
+    @AfterAll
+    static void stop() {
+        AdministeredNetwork.stop(network);
+    }
+
+    @Test
+    void anExposedServiceWorksAndAPlanNamesTheConnectionThatThenCloses() throws IOException {
+        network.enrollIdentity("db1");
+        network.enrollIdentity("alice", "staff");
+
+        assertThat(run("expose", "db", "--on", "db1", "--to", "127.0.0.1:5432", "--allow", "#staff"))
+                .contains("+ alice may dial db", "+ db1 may host db", "db.ziti, port 5432");
+
+        try (ZitiSockets host = ZitiSockets.connect(network.home().identityFile("db1"));
+                ZitiSockets client = ZitiSockets.connect(network.home().identityFile("alice"));
+                ServerSocket server = host.listen("db");
+                Socket dialed = client.dial("db");
+                Socket accepted = server.accept()) {
+            dialed.setSoTimeout(30_000);
+            accepted.getOutputStream().write(7);
+            assertThat(dialed.getInputStream().read()).isEqualTo(7);
+            String exported = run("export");
+            assertThat(exported)
+                    .contains("expose:\n  db:\n    on: db1\n    to: 127.0.0.1:5432\n    allow: '#staff'\n", "  db1:\n");
+            assertThat(run("apply", file(exported))).isEqualTo("No changes.\n");
+            String edited = file(exported.replace("roleAttributes: [staff]", "roleAttributes: [former]"));
+
+            assertThat(run("plan", edited))
+                    .contains("- alice may no longer dial db", "Would close 1 open connection:", "1 from alice to db");
+            assertThat(network.management().circuits().path("data")).hasSize(1);
+
+            run("apply", edited);
+            LocalNetwork.awaitUntil(
+                    "the circuit is closed",
+                    () -> network.management().circuits().path("data").isEmpty());
+        }
+        assertThat(run("unexpose", "db")).contains("- expose db");
+        assertThat(run("export")).doesNotContain("expose:", "db.");
+    }
+
+    @Test
+    void mistakesComeWithTheirLinesAndNames() throws IOException {
+        String wrong = file(
+                """
+                identities:
+                  carol:
+                    roles: [staff]
+                  dave:
+                expose:
+                  web:
+                    on: nobody
+                    to: 80
+                    allow: #staff
+                """);
+
+        assertThat(CommandLines.refusal("apply", wrong))
+                .containsSubsequence(
+                        ":3: identities.carol.roles: unknown key",
+                        ":7: expose.web.on: no identity is named 'nobody'",
+                        ":9: YAML reads '#staff'",
+                        "3 problems");
+        assertThat(network.management().find("identities", "dave")).isEmpty();
+        assertThat(CommandLines.refusal("expose", "web", "--to", "80")).contains("--on is required");
+    }
+
+    /** Without compression, its change would not fit into a Raft entry, nor its file into a request. */
+    @Test
+    void aLargeFileIsAppliedWholeAndSummarized() throws IOException {
+        StringBuilder text = new StringBuilder("name: large\nidentities:\n");
+        IntStream.range(0, 2500).forEach(i -> text.append("  user-%d: {roleAttributes: [many]}\n".formatted(i)));
+        text.append("expose:\n");
+        IntStream.range(0, 2500)
+                .forEach(i -> text.append(
+                        "  app-%d: {on: user-%d, to: 'app-%d.corp.example:443', allow: '#many'}\n".formatted(i, i, i)));
+        String large = file(text.toString());
+
+        assertThat(run("apply", large))
+                .contains("2,500 identities (user-0, ", "may dial 2,500 services (app-0, ", "20,000 created")
+                .hasSizeLessThan(10_000);
+
+        assertThat(run("plan", large)).isEqualTo("No changes.\n");
+        assertThat(run("apply", "--prune", file("name: large\n"))).contains("20,000 deleted");
+    }
+
+    private static String file(String text) throws IOException {
+        return Files.writeString(Files.createTempFile(folder, "network", ".yml"), text)
+                .toString();
+    }
+
+    private static String run(String... words) {
+        return CommandLines.printed(() ->
+                assertThat(CommandLines.run(words)).as(String.join(" ", words)).isZero());
+    }
+}
