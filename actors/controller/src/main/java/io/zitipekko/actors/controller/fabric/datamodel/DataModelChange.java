@@ -57,6 +57,9 @@ final class DataModelChange {
     /** Estimated bytes of an entry besides its content. */
     private static final int OVERHEAD = 256;
 
+    /** A change names each pair of a policy and a member. This many are about 50 MB, and far more than our routers' snapshot. */
+    private static final long MAX_PAIRS = 2_000_000;
+
     private final long index;
     private final ByteString body;
     /** Changed configs for routers, by id. Only routers that list a config get it. */
@@ -119,6 +122,16 @@ final class DataModelChange {
                 .concat(body);
     }
 
+    /** The commit concerns too many members of policies for a change set, as a network file can. Routers need a snapshot. */
+    static final class TooLarge extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        TooLarge() {
+            super("it concerns more than " + MAX_PAIRS + " members of policies", null, false, false);
+        }
+    }
+
+    /** @throws TooLarge before it has taken much time or memory */
     static DataModelChange of(Model.Commit commit, DataModelKeys keys, RelationEncoder relations, Instant now) {
         return new Builder(commit, keys, relations, now).build();
     }
@@ -154,6 +167,8 @@ final class DataModelChange {
         private final Set<PostureCheckId> changedChecks = new LinkedHashSet<>();
         /** Several changes of an entity in one commit are sent once, with the final state. */
         private final Set<String> told = new HashSet<>();
+
+        private long pairs;
 
         Builder(Model.Commit commit, DataModelKeys keys, RelationEncoder encoder, Instant now) {
             this.encoder = encoder;
@@ -375,7 +390,8 @@ final class DataModelChange {
             for (I id : changed) {
                 Set<ServicePolicyId> was = new LinkedHashSet<>(were.apply(id));
                 Set<ServicePolicyId> is = new LinkedHashSet<>(are.apply(id));
-                collect(id, was, is, gone);
+                count(Math.max(was.size(), is.size()));
+collect(id, was, is, gone);
                 collect(id, is, was, fresh);
             }
             gone.forEach((policy, ids) -> tell(policy, type, ids, false));
@@ -394,9 +410,19 @@ final class DataModelChange {
 
         private <I extends EntityId> void compare(
                 ServicePolicyId policy, ServicePolicyRelatedEntityType type, Set<I> changed, Set<I> was, Set<I> is) {
-            tell(policy, type, MemberSet.difference(was, is, changed), false);
-            tell(policy, type, MemberSet.difference(is, was, changed), true);
-        }
+            Set<I> gone = MemberSet.difference(was, is, changed);
+Set<I> fresh = MemberSet.difference(is, was, changed);
+count((long) gone.size() + fresh.size());
+tell(policy, type, gone, false);
+tell(policy, type, fresh, true);
+}
+
+private void count(long more) {
+pairs += more;
+if (pairs > MAX_PAIRS) {
+throw new TooLarge();
+}
+}
 
         private <I extends EntityId> void tell(
                 ServicePolicyId policy, ServicePolicyRelatedEntityType type, Set<I> ids, boolean add) {

@@ -330,7 +330,7 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
             return this;
         }
         if (sameHistory && !commit.gap() && commit.after().index() == view.index() + 1) {
-            log.add(DataModelChange.of(commit, keys, relations, state.now()));
+            record(commit);
             enabledAt = enablesRouter(commit) ? commit.after().index() : enabledAt;
         } else {
             // A whole state was installed and commits were skipped, so there are no single changes to send.
@@ -357,6 +357,15 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
             }
         }
         return this;
+    }
+
+    private void record(Model.Commit commit) {
+        try {
+            log.add(DataModelChange.of(commit, keys, relations, state.now()));
+        } catch (DataModelChange.TooLarge e) {
+            getContext().getLog().info("routers get a snapshot instead of change {}: {}", commit.after().index(), e.getMessage());
+            log.clear();
+        }
     }
 
     private static boolean enablesRouter(Model.Commit commit) {
