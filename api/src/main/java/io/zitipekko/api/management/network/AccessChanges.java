@@ -60,7 +60,7 @@ final class AccessChanges {
 
     AccessChanges(AccessMatrix.Numbers numbers, boolean all) {
         this.numbers = numbers;
-        this.maxGroups = all ? 1000 : 50;
+        this.maxGroups = all ? 1000 : 20;
         this.maxNames = all ? 100 : 5;
     }
 

@@ -247,7 +247,9 @@ final class Planner {
         if (entry.listed() && section.shape().properties().values().stream().anyMatch(member -> member.is("x-kept"))) {
             forms.written(section, stored, draft.entities()).properties().stream()
                     .filter(field -> section.shape().member(field.getKey()).is("x-kept"))
-                    .forEach(field -> entry.fields().putIfAbsent(field.getKey(), field.getValue()));
+                    .filter(field -> !entry.fields().has(field.getKey())
+                            || Json.array().equals(entry.fields().get(field.getKey())))
+                    .forEach(field -> entry.fields().set(field.getKey(), field.getValue()));
         }
         return Optional.of(entry);
     }

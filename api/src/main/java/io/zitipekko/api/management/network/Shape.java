@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code x-names}, {@code x-roles}, {@code x-keys}: the section whose entities the values, roles or keys name
  *   <li>{@code x-api}: the field's name in the REST API, if it differs
  *   <li>{@code x-fixed}: the value cannot change, and the REST API ignores another one
- *   <li>{@code x-kept}: OpenZiti's export leaves the field out, so a list without it keeps the stored value
+ *   <li>{@code x-kept}: OpenZiti's export leaves the field out or empty, so such an entry in a list keeps the stored value
  *   <li>{@code x-openziti}: written only in OpenZiti's format
  *   <li>{@code readOnly}: OpenZiti's export has the field, but it is no setting
  * </ul>

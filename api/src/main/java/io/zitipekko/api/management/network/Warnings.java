@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.Identities;
+import java.util.Collection;
 import java.util.List;
 
 /** Finds what a valid file probably does not mean. */
@@ -30,6 +31,7 @@ final class Warnings {
             });
         }
         file.entries(Sections.IDENTITIES).forEach(this::checkDisabled);
+        checkPostureOfExport(file);
         boolean restricted = entities.all(EdgeRouterPolicies.TYPE).stream()
                 .anyMatch(policy ->
                         !policy.meta().system() && !policy.edgeRouterRoles().contains(RoleExpression.ALL));
@@ -60,6 +62,19 @@ final class Warnings {
                         "'" + role + "' selects nothing: no " + selected.noun() + " has the role attribute '"
                                 + role.substring(1) + "' yet");
             }
+        }
+    }
+
+    private void checkPostureOfExport(NetworkFile file) {
+        Collection<Entry> policies = file.entries(Sections.SERVICE_POLICIES);
+        if (!policies.isEmpty()
+                && !file.entries(Sections.POSTURE_CHECKS).isEmpty()
+                && policies.stream()
+                        .allMatch(policy -> policy.listed()
+                                && policy.fields().path("postureCheckRoles").isEmpty())) {
+            findings.warning(
+                    Place.FILE.key(Sections.SERVICE_POLICIES),
+                    "no policy requires a posture check. 'ziti ops export' drops them from policies: add their postureCheckRoles again");
         }
     }
 

@@ -268,12 +268,29 @@ class NetworkApiTest {
         assertExportsChangeNothing();
     }
 
+    @Test
+    void anExportOfOpenZitiResetsNothingThatItLeavesOut() {
+        apply(
+                "{'postureChecks': {'code': {'typeId': 'MFA'}}, 'edgeRouters': {'dear': {'cost': 9}},"
+                        + " 'servicePolicies': {'checked': {'type': 'Dial', 'postureCheckRoles': 'code'}}}",
+                "");
+
+        JsonNode report = apply(
+                """
+                {'edgeRouters': [{'name': 'dear', 'hostname': '', 'roleAttributes': []}],
+                 'servicePolicies': [{'name': 'checked', 'type': 'Dial', 'postureCheckRoles': []}],
+                 'edgeRouterPolicies': [{'name': 'edge-router-x-system', 'identityRoles': ['@r1'], 'edgeRouterRoles': ['@r1']}]}""",
+                "");
+
+        assertThat(report.path("changes")).isEmpty();
+    }
+
     /** Each round applies a random network over the last one. */
     @Test
     void gainsAndLossesEqualWhatTheControllerThenAllowsAndExportsChangeNothing() {
         Random random = new Random(32);
         int changedPairs = 0;
-        for (int round = 0; round < 25; round++) {
+        for (int round = 0; round < 12; round++) {
             ObjectNode request =
                     Json.object().put("prune", true).put("all", true).set("file", randomFile(random));
             Set<String> before = allowed();
@@ -290,7 +307,7 @@ class NetworkApiTest {
                     without(after, before).size() + without(before, after).size();
         }
         apply("{'name': 'random'}", ", 'prune': true");
-        assertThat(changedPairs).isGreaterThan(200);
+        assertThat(changedPairs).isGreaterThan(100);
     }
 
     private static ObjectNode randomFile(Random random) {

@@ -1,6 +1,7 @@
 package io.zitipekko.command.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.zitipekko.command.CommandLines;
 import io.zitipekko.command.edge.AdministeredNetwork;
@@ -111,6 +112,12 @@ class NetworkFileIT {
                 .contains("2,500 identities (user-0, ", "may dial 2,500 services (app-0, ", "20,000 created")
                 .hasSizeLessThan(10_000);
 
+        network.enrollIdentity("late", "many");
+        try (ZitiSockets late = ZitiSockets.connect(network.home().identityFile("late"))) {
+            LocalNetwork.awaitUntil(
+                    "the router knows the new policies, although they were too many for a change set",
+                    () -> catchThrowable(() -> late.dial("app-7")).getMessage().contains("no terminators"));
+        }
         assertThat(run("plan", large)).isEqualTo("No changes.\n");
         assertThat(run("apply", "--prune", file("name: large\n"))).contains("20,000 deleted");
     }

@@ -391,7 +391,7 @@ final class DataModelChange {
                 Set<ServicePolicyId> was = new LinkedHashSet<>(were.apply(id));
                 Set<ServicePolicyId> is = new LinkedHashSet<>(are.apply(id));
                 count(Math.max(was.size(), is.size()));
-collect(id, was, is, gone);
+                collect(id, was, is, gone);
                 collect(id, is, was, fresh);
             }
             gone.forEach((policy, ids) -> tell(policy, type, ids, false));
@@ -411,18 +411,18 @@ collect(id, was, is, gone);
         private <I extends EntityId> void compare(
                 ServicePolicyId policy, ServicePolicyRelatedEntityType type, Set<I> changed, Set<I> was, Set<I> is) {
             Set<I> gone = MemberSet.difference(was, is, changed);
-Set<I> fresh = MemberSet.difference(is, was, changed);
-count((long) gone.size() + fresh.size());
-tell(policy, type, gone, false);
-tell(policy, type, fresh, true);
-}
+            Set<I> fresh = MemberSet.difference(is, was, changed);
+            count((long) gone.size() + fresh.size());
+            tell(policy, type, gone, false);
+            tell(policy, type, fresh, true);
+        }
 
-private void count(long more) {
-pairs += more;
-if (pairs > MAX_PAIRS) {
-throw new TooLarge();
-}
-}
+        private void count(long more) {
+            pairs += more;
+            if (pairs > MAX_PAIRS) {
+                throw new TooLarge();
+            }
+        }
 
         private <I extends EntityId> void tell(
                 ServicePolicyId policy, ServicePolicyRelatedEntityType type, Set<I> ids, boolean add) {

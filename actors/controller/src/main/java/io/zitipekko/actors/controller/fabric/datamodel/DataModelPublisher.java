@@ -363,7 +363,12 @@ public final class DataModelPublisher extends AbstractBehavior<DataModelPublishe
         try {
             log.add(DataModelChange.of(commit, keys, relations, state.now()));
         } catch (DataModelChange.TooLarge e) {
-            getContext().getLog().info("routers get a snapshot instead of change {}: {}", commit.after().index(), e.getMessage());
+            getContext()
+                    .getLog()
+                    .info(
+                            "routers get a snapshot instead of change {}: {}",
+                            commit.after().index(),
+                            e.getMessage());
             log.clear();
         }
     }
