@@ -30,6 +30,28 @@
         <configuration><visitor>true</visitor><listener>false</listener></configuration>
         <executions><execution><goals><goal>antlr4</goal></goals></execution></executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The dashboard needs one file of this library. As a dependency it would add 1.4 MB. .ci/dashboard/package.json has the same version. -->
+            <id>graph-library</id>
+            <phase>generate-resources</phase>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId><artifactId>cytoscape</artifactId><version>3.33.1</version>
+                  <includes>**/dist/cytoscape.esm.min.mjs,**/cytoscape/*/LICENSE</includes>
+                  <outputDirectory>${project.build.outputDirectory}/io/zitipekko/api/dashboard</outputDirectory>
+                  <overWrite>true</overWrite>
+                  <fileMappers><org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/></fileMappers>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -46,6 +46,8 @@
               <!-- A library without a known license fails the build. -->
               <failOnMissing>true</failOnMissing>
               <sortArtifactByName>true</sortArtifactByName>
+              <!-- The next step appends to the file. -->
+              <force>true</force>
             </configuration>
           </execution>
         </executions>
@@ -53,6 +55,19 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <execution>
+            <id>license-of-the-graph-library</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <concat destfile="${project.build.directory}/dist/THIRD-PARTY.txt" append="true">
+                  <header>${line.separator}The dashboard includes Cytoscape.js (org.webjars.npm:cytoscape - https://js.cytoscape.org) under the MIT license:${line.separator}${line.separator}</header>
+                  <zipentry zipfile="${project.build.directory}/dist/lib/ziti-pekko-api-${project.version}.jar" name="io/zitipekko/api/dashboard/LICENSE"/>
+                </concat>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <!-- The program reads it there. Without a shell or git it tells its version alone. -->
             <id>commit-beside-the-jars</id>

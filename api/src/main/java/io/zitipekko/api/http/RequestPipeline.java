@@ -115,6 +115,10 @@ public final class RequestPipeline {
         if (method.equals("OPTIONS")) {
             return CompletableFuture.completedFuture(Cors.preflight(request));
         }
+        if (isBrowserAtRoot(request) && routes.claimed().contains("dashboard")) {
+            return CompletableFuture.completedFuture(
+                    new ApiResponse(302, "", new byte[0], Map.of("Location", "/dashboard/")));
+        }
         List<String> segments = ApiPaths.segments(request.getUri().path(), routes.claimed());
         String path = "/" + String.join("/", segments);
         RouteTable.Match match = routes.find(method, segments).orElseThrow(() -> ApiErrors.notFound()
@@ -126,6 +130,14 @@ public final class RequestPipeline {
         Executor next = admitted.isDone() ? Runnable::run : handlers;
         return withDeadline(admitted.thenComposeAsync(
                 caller -> handle(id, method, path, match, headers, peer, caller, body, request), next));
+    }
+
+    /** {@code Accept} cannot tell, because some API clients, such as Java's own, ask for HTML first. */
+    private static boolean isBrowserAtRoot(HttpRequest request) {
+        return request.getUri().path().equals("/")
+                && request.getHeader("sec-fetch-dest")
+                        .filter(header -> header.value().equals("document"))
+                        .isPresent();
     }
 
     private CompletionStage<ApiResponse> handle(

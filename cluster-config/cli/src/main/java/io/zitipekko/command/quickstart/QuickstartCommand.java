@@ -409,6 +409,7 @@ public final class QuickstartCommand implements Callable<Integer> {
                         + " -p " + Launcher.quoted(password) + " --ca "
                         + Launcher.quoted(files.authorities().toString()));
         out.println("  list services:    " + program + " edge list services");
+        out.println("  dashboard:        https://" + files.apiAddress() + "/dashboard/");
         if (files.hasConsole()) {
             out.println("  open the console: https://" + files.apiAddress() + "/zac/");
         }

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.api.ControllerApi;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
+import io.zitipekko.api.dashboard.DashboardRoutes;
 import io.zitipekko.api.diagnosis.DiagnosisRoutes;
 import io.zitipekko.api.fabric.ClusterMembership;
 import io.zitipekko.api.fabric.SnapshotRoutes;
@@ -384,6 +385,15 @@ public final class ControllerNode {
         List<ApiRoutes> others = others(web, metrics, api, snapshots);
         others.addAll(
                 DiagnosisRoutes.routes(web.bindings(), controller.running().diagnosis(), client));
+        // An operator's own page keeps its path.
+        if (web.bindings().contains("edge-management")
+                && web.pages().stream().noneMatch(page -> page.path().equals(DashboardRoutes.PATH))) {
+            others.add(DashboardRoutes.routes(
+                    api,
+                    c.fabric(),
+                    controller.running().diagnosis(),
+                    settings.network().initialLinkLatency()));
+        }
         LOG.debug("web server {} serves {}", web.name(), web.bindings());
         return TlsServerProtocol.https(
                 web.identity(),

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /** Chromium without a window, driven by ChromeDriver over the WebDriver protocol (W3C). Accepts every certificate. */
 final class Browser implements AutoCloseable {
+    static final String ENTER = "\uE007";
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -47,6 +49,7 @@ final class Browser implements AutoCloseable {
         ObjectNode body = JSON.createObjectNode();
         ObjectNode wanted = body.putObject("capabilities").putObject("alwaysMatch");
         wanted.put("acceptInsecureCerts", true);
+        wanted.putObject("goog:loggingPrefs").put("browser", "WARNING");
         ObjectNode options = wanted.putObject("goog:chromeOptions").put("binary", chromium.toString());
         FLAGS.forEach(options.putArray("args")::add);
         options.withArray("args").add("--user-data-dir=" + profile.path());
@@ -57,14 +60,17 @@ final class Browser implements AutoCloseable {
         session = all + "/" + send("POST", all, body).path("sessionId").asText();
     }
 
-    /** Starts the browser. Skips the test if this machine has none. */
+    /** Starts the browser. Skips the test if this machine has none, except in CI. */
     static Browser start() {
         Optional<Path> chromium =
                 RunningProgram.find("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
         Optional<Path> driver = RunningProgram.find("chromedriver");
-        skipUnless(
-                chromium.isPresent() && driver.isPresent(),
-                "Chromium or ChromeDriver is missing: apt-get install chromium chromium-driver");
+        boolean found = chromium.isPresent() && driver.isPresent();
+        String remedy = "Chromium or ChromeDriver is missing: apt-get install chromium chromium-driver";
+        if (!found && System.getenv("CI") != null) {
+            throw new IllegalStateException(remedy);
+        }
+        skipUnless(found, remedy);
         return new Browser(chromium.orElseThrow(), driver.orElseThrow());
     }
 
@@ -128,6 +134,27 @@ final class Browser implements AutoCloseable {
 
     void click(String selector) {
         send("POST", element(selector) + "/click");
+    }
+
+    /** Types keys at an element, such as {@link #ENTER}. */
+    void press(String selector, String keys) {
+        send(
+                "POST",
+                session + element(selector) + "/value",
+                JSON.createObjectNode().put("text", keys));
+    }
+
+    /** Runs the body of a function in the page, and returns its result. */
+    JsonNode run(String script) {
+        ObjectNode body = JSON.createObjectNode().put("script", script);
+        body.putArray("args");
+        return send("POST", session + "/execute/sync", body);
+    }
+
+    /** The console's warnings and errors since the last call, with violations of the content security policy. */
+    List<String> console() {
+        return send("POST", session + "/se/log", JSON.createObjectNode().put("type", "browser"))
+                .findValuesAsText("message");
     }
 
     /** The value of a field. */

@@ -162,7 +162,7 @@ final class LoginPagesIT {
     }
 
     /** RFC 6238. Counts {@code steps} of 30 s from now. */
-    private static String code(String secret, int steps) throws GeneralSecurityException {
+    static String code(String secret, int steps) throws GeneralSecurityException {
         BigInteger bits = BigInteger.ONE;
         for (char letter : secret.toCharArray()) {
             bits = bits.shiftLeft(5).or(BigInteger.valueOf("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".indexOf(letter)));

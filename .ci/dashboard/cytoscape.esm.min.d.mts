@@ -1,0 +1,2 @@
+// The build puts this module beside the dashboard's scripts.
+export { default } from 'cytoscape';

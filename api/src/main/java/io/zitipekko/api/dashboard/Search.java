@@ -1,0 +1,57 @@
+package io.zitipekko.api.dashboard;
+
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiErrors;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The rows that a viewer wants of a table: one page of those that contain a text, in any letter case. */
+record Search(String text, int offset, int limit) {
+    private static final int MOST_ROWS = 100;
+    private static final int LONGEST_TEXT = 200;
+
+    /** @param total the rows of all pages */
+    record Found<R>(int total, int offset, List<R> rows) {}
+
+    static Search of(RequestContext request) {
+        String text = request.parameter("search").orElse("").strip();
+        if (text.length() > LONGEST_TEXT) {
+            throw ApiErrors.couldNotValidate("search", "expected at most " + LONGEST_TEXT + " characters", null);
+        }
+        return new Search(
+                text, number(request, "offset", 0, Integer.MAX_VALUE), number(request, "limit", 1, MOST_ROWS));
+    }
+
+    private static int number(RequestContext request, String name, int least, int most) {
+        String text = request.parameter(name).orElse("");
+        if (!text.matches("\\d{1,10}") || Long.parseLong(text) < least || Long.parseLong(text) > most) {
+            throw ApiErrors.couldNotValidate(name, "expected " + least + " to " + most, text);
+        }
+        return Integer.parseInt(text);
+    }
+
+    /**
+     * An offset past the end gives the last page, because tables shrink while people look at them.
+     *
+     * @param texts what is searched of each item
+     * @param row is called only for the items of the page
+     */
+    <T, R> Found<R> in(List<T> all, Function<T, Stream<String>> texts, Function<T, R> row) {
+        String wanted = text.toLowerCase(Locale.ROOT);
+        List<T> matching = wanted.isEmpty()
+                ? all
+                : all.stream()
+                        .filter(item -> texts.apply(item)
+                                .anyMatch(each -> each.toLowerCase(Locale.ROOT).contains(wanted)))
+                        .toList();
+        int from = Math.min(offset, Math.max(0, matching.size() - 1) / limit * limit);
+        return new Found<>(
+                matching.size(),
+                from,
+                matching.subList(from, Math.min(matching.size(), from + limit)).stream()
+                        .map(row)
+                        .toList());
+    }
+}

@@ -1,0 +1,215 @@
+package io.zitipekko.api.dashboard;
+
+import io.zitipekko.actors.controller.cluster.ClusterMember;
+import io.zitipekko.actors.controller.diagnosis.Health;
+import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.controller.status.LinkId;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The network at one moment, sorted and counted. All work that grows faster than a search is here, so that viewers can share it. */
+final class Snapshot {
+
+    /** @param problem empty if it is healthy */
+    record Controller(String name, String address, boolean leader, boolean self, String problem) {}
+
+    /** @param traffic bytes per second; null if unknown */
+    record Router(
+            String id,
+            String name,
+            String state,
+            String problem,
+            String version,
+            int links,
+            int circuits,
+            @Nullable Long traffic) {}
+
+    /**
+     * @param source name of the dialing router
+     * @param latency milliseconds; null if unknown
+     * @param traffic bytes per second; null if unknown
+     */
+    record Link(
+            String id,
+            String source,
+            String dest,
+            String state,
+            @Nullable Double latency,
+            int circuits,
+            @Nullable Long traffic) {
+
+        boolean up() {
+            return state.equals("up");
+        }
+
+        long bytes() {
+            return traffic == null ? 0 : traffic;
+        }
+
+        boolean idle() {
+            return up() && circuits == 0 && bytes() == 0;
+        }
+
+        boolean touches(String router) {
+            return source.equals(router) || dest.equals(router);
+        }
+    }
+
+    record Problem(String kind, String name, String text) {}
+
+    private static final Comparator<Link> BROKEN_THEN_BUSY_THEN_FAST = Comparator.comparing(Link::up)
+            .thenComparingLong(link -> -link.bytes())
+            .thenComparingInt(link -> -link.circuits())
+            .thenComparingDouble(link -> Objects.requireNonNullElse(link.latency(), Double.MAX_VALUE));
+
+    final ModelView view;
+    final Health health;
+    final List<Controller> controllers;
+    final List<Router> routers;
+    final List<Link> links;
+    final List<Service> services;
+    final List<Identity> identities;
+    final List<Problem> problems = new ArrayList<>();
+    final Map<String, String> serviceProblems;
+    final Map<ServiceId, List<CircuitStatus>> circuits;
+    final int circuitCount;
+    final long identitiesOnline;
+
+    /**
+     * @param health with all problems
+     * @param unmeasured the latency that a link has until it is measured
+     */
+    Snapshot(
+            ModelView view,
+            FabricDirectory fabric,
+            List<ClusterMember> members,
+            String self,
+            Health health,
+            Traffic traffic,
+            Duration unmeasured) {
+        this.view = view;
+        this.health = health;
+        Map<String, String> controllerProblems = note("controller", health.controllers());
+        Map<String, String> routerProblems = note("router", health.routers());
+        note("certificate", health.certificates());
+        serviceProblems = note("service", health.services());
+        controllers = sorted(members, ClusterMember::id).stream()
+                .map(member -> new Controller(
+                        member.id(),
+                        member.address(),
+                        member.leader(),
+                        member.id().equals(self),
+                        controllerProblems.getOrDefault(member.id(), "")))
+                .toList();
+        services = sorted(view.all(Services.TYPE), Service::name);
+        identities = sorted(view.all(Identities.TYPE), Identity::name);
+        identitiesOnline =
+                identities.stream().filter(identity -> online(fabric, identity)).count();
+
+        List<CircuitStatus> open = fabric.circuits();
+        circuitCount = open.size();
+        circuits = open.stream()
+                .sorted(Comparator.comparing(CircuitStatus::createdAt).reversed())
+                .collect(Collectors.groupingBy(CircuitStatus::serviceId));
+        Map<RouterId, Integer> routerCircuits = count(open.stream().flatMap(circuit -> circuit.nodes().stream()));
+        Map<LinkId, Integer> linkCircuits = count(open.stream().flatMap(circuit -> circuit.links().stream()));
+
+        List<LinkStatus> known = fabric.links().stream()
+                .filter(link -> link.state() != LinkStatus.State.DUPLICATE)
+                .toList();
+        links = known.stream()
+                .map(link -> new Link(
+                        link.id().value(),
+                        routerName(link.source()),
+                        routerName(link.dest()),
+                        link.usable() ? "up" : link.down() ? "down" : "failed",
+                        latency(link, unmeasured),
+                        linkCircuits.getOrDefault(link.id(), 0),
+                        traffic.of(link)))
+                .sorted(BROKEN_THEN_BUSY_THEN_FAST)
+                .toList();
+        Map<RouterId, Integer> routerLinks =
+                count(known.stream().filter(LinkStatus::usable).flatMap(link -> Stream.of(link.source(), link.dest())));
+        routers = sorted(view.all(EdgeRouters.TYPE), EdgeRouter::name).stream()
+                .map(router -> {
+                    Optional<RouterStatus> status = fabric.router(router.id());
+                    return new Router(
+                            router.id().value(),
+                            router.name(),
+                            router.disabled() ? "disabled" : status.isPresent() ? "online" : "offline",
+                            routerProblems.getOrDefault(router.name(), ""),
+                            status.map(Snapshot::version).orElse(""),
+                            routerLinks.getOrDefault(router.id(), 0),
+                            routerCircuits.getOrDefault(router.id(), 0),
+                            traffic.of(router.id()));
+                })
+                .toList();
+    }
+
+    /** A router's tunneler is online with its router. */
+    static boolean online(FabricDirectory fabric, Identity identity) {
+        return identity.type().equals(Identities.TYPE_ROUTER)
+                ? fabric.router(new RouterId(identity.id().value())).isPresent()
+                : fabric.isConnected(identity.id());
+    }
+
+    String routerName(RouterId id) {
+        return view.get(EdgeRouters.TYPE, id).map(EdgeRouter::name).orElse(id.value());
+    }
+
+    /** Adds the problems to the list of all, and returns them by name. */
+    private Map<String, String> note(String kind, Health.Section section) {
+        Map<String, String> byName = new HashMap<>();
+        for (Health.Problem problem : section.problems()) {
+            problems.add(new Problem(kind, problem.name(), problem.text()));
+            byName.put(problem.name(), problem.text());
+        }
+        return byName;
+    }
+
+    private static String version(RouterStatus router) {
+        return router.isOurs() ? router.version().revision() : router.version().version();
+    }
+
+    private static @Nullable Double latency(LinkStatus link, Duration unmeasured) {
+        return Stream.of(link.sourceLatency(), link.destLatency())
+                .filter(latency -> !latency.equals(unmeasured))
+                .max(Comparator.naturalOrder())
+                .map(latency -> latency.toNanos() / 1e6)
+                .orElse(null);
+    }
+
+    private static <T> List<T> sorted(Collection<T> all, Function<T, String> name) {
+        return all.stream()
+                .sorted(Comparator.comparing(name, String.CASE_INSENSITIVE_ORDER)
+                        .thenComparing(name))
+                .toList();
+    }
+
+    private static <T> Map<T, Integer> count(Stream<T> all) {
+        return all.collect(Collectors.toMap(Function.identity(), each -> 1, Integer::sum));
+    }
+}

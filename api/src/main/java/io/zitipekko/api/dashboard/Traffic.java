@@ -1,0 +1,62 @@
+package io.zitipekko.api.dashboard;
+
+import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
+import io.zitipekko.actors.controller.event.fabric.RouterEvent;
+import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.transport.metrics.Metric;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Bytes per second, averaged over a minute, from the latest report of each connected router. Thread-safe. */
+final class Traffic {
+
+    /** @param links has no idle links, because a full mesh consists mostly of them */
+    private record Report(long received, Map<String, Long> links) {}
+
+    private final Map<String, Report> reports = new ConcurrentHashMap<>();
+
+    void on(Event event) {
+        if (event instanceof MetricsEvent metrics) {
+            reports.put(metrics.routerId(), read(metrics));
+        } else if (event instanceof RouterEvent router && router.eventType().equals("router-offline")) {
+            reports.remove(router.routerId().value());
+        }
+    }
+
+    private static Report read(MetricsEvent metrics) {
+        long received = 0;
+        Map<String, Long> links = new HashMap<>();
+        for (Metric metric : metrics.measurements()) {
+            long rate = metric.values().getOrDefault("m1_rate", 0).longValue();
+            if (rate > 0) {
+                switch (metric.name()) {
+                    case "ingress.rx.bytesrate", "egress.rx.bytesrate", "fabric.rx.bytesrate" -> received += rate;
+                    case "link.rx.bytesrate", "link.tx.bytesrate" -> links.merge(metric.entity(), rate, Long::sum);
+                    default -> {}
+                }
+            }
+        }
+        return new Report(received, links);
+    }
+
+    /** What the router receives from clients, hosts and links. Null before its first report. */
+    @Nullable
+    Long of(RouterId router) {
+        Report report = reports.get(router.value());
+        return report == null ? null : report.received();
+    }
+
+    /** Both directions together. Null until one of the link's routers has reported. */
+    @Nullable
+    Long of(LinkStatus link) {
+        Report report = reports.get(link.source().value());
+        if (report == null) {
+            report = reports.get(link.dest().value());
+        }
+        return report == null ? null : report.links().getOrDefault(link.id().value(), 0L);
+    }
+}

@@ -1,0 +1,68 @@
+// The session and all requests. The token is in sessionStorage: it survives a reload, but not the tab.
+
+/** @typedef {{token: string, name: string, timeoutSeconds: number}} Session */
+
+export const MANAGEMENT = '/edge/management/v1';
+const KEY = 'ziti-pekko-session';
+const TIMEOUT_MILLIS = 20_000;
+
+/** An answer with an error status. */
+export class Refused extends Error {
+  /**
+   * @param {number} status
+   * @param {string} message
+   */
+  constructor(status, message) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** @type {(error: unknown, ...statuses: number[]) => boolean} */
+export const hasStatus = (error, ...statuses) => error instanceof Refused && statuses.includes(error.status);
+
+/** @type {(error: unknown) => string} */
+export const describe = (error) => (error instanceof Error ? error.message : String(error));
+
+/** @returns {Session | null} */
+export const session = () => JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
+
+/** @type {(complete: Session) => void} */
+export const keep = (complete) => sessionStorage.setItem(KEY, JSON.stringify(complete));
+
+export const forget = () => sessionStorage.removeItem(KEY);
+
+/**
+ * @param {string} method
+ * @param {string} path
+ * @param {string | undefined} token
+ * @param {object} [body]
+ * @returns {Promise<any>} the answer's `data`
+ */
+export async function call(method, path, token, body) {
+  const response = await fetch(path, {
+    method,
+    headers: { ...(token && { 'zt-session': token }), ...(body && { 'content-type': 'application/json' }) },
+    body: body && JSON.stringify(body),
+    cache: 'no-store',
+    signal: AbortSignal.timeout(TIMEOUT_MILLIS),
+  }).catch((cause) => {
+    throw new Error('The controller does not answer.', { cause });
+  });
+  if (!response.ok) {
+    // A proxy's error page is not JSON.
+    const { error } = await response.json().catch(() => ({}));
+    const reason = error?.cause?.reason ?? error?.cause?.message ?? error?.message ?? response.statusText;
+    throw new Refused(response.status, `The controller answered ${response.status}: ${reason}`);
+  }
+  return (await response.json()).data;
+}
+
+/** @type {(path: string, parameters: Record<string, string>) => Promise<any>} */
+export const get = (path, parameters) => call('GET', `${path}?${new URLSearchParams(parameters)}`, session()?.token);
+
+/** @type {(name: string, parameters: Record<string, string>) => Promise<any>} */
+export const data = (name, parameters) => get(`/dashboard/data/${name}`, parameters);
+
+/** @type {(token: string) => Promise<void>} */
+export const end = (token) => call('DELETE', `${MANAGEMENT}/current-api-session`, token);

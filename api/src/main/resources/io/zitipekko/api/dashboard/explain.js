@@ -1,0 +1,76 @@
+// The answer of `explain`, and the form that asks for it.
+import { MANAGEMENT, describe, get, hasStatus } from './api.js';
+import { address, button, el, state } from './dom.js';
+import { refreshNow } from './table.js';
+
+/** @typedef {{step: string, result: 'ok' | 'unknown' | 'failed', text: string, advice: string, commands: string[]}} Step */
+
+/** @type {Record<string, string>} */
+const LOGIN_STEPS = { enrollment: 'Enrollment', login: 'Login', mfa: 'MFA' };
+
+/** @type {Record<string, string>} */
+const STEPS = {
+  ...LOGIN_STEPS, 'dial-policy': 'Dial policy', 'posture': 'Posture', 'routers': 'Routers', 'bind-policy': 'Bind policy',
+  'host': 'Host', 'path': 'Path', 'target': 'Target',
+};
+
+const RESULTS = /** @type {const} */ ({ ok: ['good', 'OK'], unknown: ['warn', 'Unknown'], failed: ['bad', 'Failed'] });
+
+/** @type {(identity?: string, service?: string) => import('./table.js').Part} */
+export const question = (identity = '', service = '') => {
+  const who = el('input', { required: '', value: identity, autocapitalize: 'none' });
+  const what = el('input', { value: service, autocapitalize: 'none', placeholder: 'Empty to check only the login' });
+  const element = el('form', { class: 'card bar question' },
+    el('label', {}, 'Identity', who), el('label', {}, 'Service', what), el('button', { type: 'submit' }, 'Explain'));
+  element.addEventListener('submit', (event) => {
+    event.preventDefault();
+    location.hash = address('explain', { identity: who.value, service: what.value });
+  });
+  return { element };
+};
+
+/** @param {Step} step */
+function row({ step, result, text, advice, commands }) {
+  const detail = el('div', {}, el('p', {}, text));
+  if (advice) detail.append(el('p', { class: 'muted' }, advice));
+  if (commands.length > 0) detail.append(el('pre', {}, commands.map((command) => `ziti-pekko ${command}`).join('\n')));
+  return el('li', {}, state(RESULTS[result][0], RESULTS[result][1]), el('b', {}, STEPS[step] ?? step), detail);
+}
+
+/**
+ * Asks once, not at each poll, because the last step opens a trial connection to the host.
+ * @param {string} identity
+ * @param {string} service empty to check only the login
+ * @returns {import('./table.js').Part}
+ */
+export function answer(identity, service) {
+  const verdict = el('h2', { role: 'status' });
+  const list = el('ol', { class: 'steps' });
+  let asked = false;
+
+  async function refresh() {
+    if (asked) return;
+    asked = true;
+    verdict.replaceChildren('Checking…');
+    try {
+      // The operation needs a service, but its first steps do not depend on it.
+      /** @type {{steps: Step[]}} */
+      const all = await get(`${MANAGEMENT}/diagnosis/explain`, service ? { identity, service } : { identity, service: '-', trial: 'false' });
+      const steps = all.steps.filter((each) => service || each.step in LOGIN_STEPS);
+      const has = (/** @type {string} */ result) => steps.some((each) => each.result === result);
+      const can = has('failed') ? 'cannot' : has('unknown') ? 'may not be able to' : 'can';
+      verdict.replaceChildren(el('bdi', {}, identity), ` ${can} ${service ? 'dial ' : 'log in'}`, el('bdi', {}, service));
+      list.replaceChildren(...steps.map(row));
+    } catch (error) {
+      if (hasStatus(error, 401)) throw error;
+      verdict.replaceChildren(el('span', { class: 'error' }, describe(error)));
+      list.replaceChildren();
+    }
+  }
+
+  const again = button('Check again', () => {
+    asked = false;
+    refreshNow();
+  });
+  return { element: el('section', { class: 'card' }, el('div', { class: 'bar' }, verdict, again), list), refresh };
+}

@@ -1,0 +1,93 @@
+// A table that the controller searches and pages.
+import { data } from './api.js';
+import { button, count, el, update } from './dom.js';
+
+/**
+ * A part of a page.
+ * @typedef {object} Part
+ * @property {HTMLElement} element
+ * @property {() => Promise<unknown>} [refresh] called at each poll
+ * @property {() => void} [close]
+ */
+
+/**
+ * The heading, the cell of a row, and the alignment.
+ * @template R
+ * @typedef {[string, (row: R) => import('./dom.js').Child, 'end'?]} Column
+ */
+
+const TYPING_MILLIS = 200;
+
+/** Asks for a poll now. */
+export const refreshNow = () => void dispatchEvent(new Event('refresh'));
+
+/**
+ * @template R
+ * @param {object} options
+ * @param {string} options.title
+ * @param {string} options.source
+ * @param {Record<string, string>} [options.parameters]
+ * @param {Column<R>[]} options.columns
+ * @param {string} options.empty the text of a table without rows
+ * @param {string} [options.hint] what can be searched; without it there is no search
+ * @param {number} [options.limit] rows of one page
+ * @returns {Part}
+ */
+export function table({ title, source, parameters, columns, empty, hint, limit = 25 }) {
+  // The history keeps the position, for the browser's back button.
+  /** @type {{search: string, offset: number}} */
+  let wanted = history.state?.[source] ?? { search: '', offset: 0 };
+  let total = 0;
+
+  const input = el('input', { 'type': 'search', 'maxlength': '200', 'placeholder': hint ?? '', 'aria-label': `Search: ${title}` });
+  const body = el('tbody');
+  const head = el('tr', {}, ...columns.map(([name, , align]) => el('th', { scope: 'col', class: align ?? '' }, name)));
+  const rows = el('div', { class: 'rows', hidden: '' }, el('table', { 'aria-label': title }, el('thead', {}, head), body));
+  const nothing = el('p', { class: 'empty' }, 'Loading…');
+  const range = el('span', { role: 'status' });
+  const previous = button('Previous', () => turn(-limit));
+  const next = button('Next', () => turn(limit));
+  const foot = el('div', { class: 'bar foot', hidden: '' }, range, previous, next);
+
+  /** @type {(search: string, offset: number) => void} */
+  function go(search, offset) {
+    wanted = { search, offset };
+    history.replaceState({ ...history.state, [source]: wanted }, '');
+    refreshNow();
+  }
+
+  /** @param {number} by */
+  function turn(by) {
+    const offset = wanted.offset + by;
+    if (offset >= 0 && offset < total) go(wanted.search, offset);
+  }
+
+  let typing = 0;
+  input.value = wanted.search;
+  input.hidden = !hint;
+  input.addEventListener('input', () => {
+    clearTimeout(typing);
+    typing = setTimeout(() => go(input.value, 0), TYPING_MILLIS);
+  });
+
+  async function refresh() {
+    const asked = wanted;
+    /** @type {{total: number, offset: number, rows: R[]}} */
+    const found = await data(source, { ...parameters, search: asked.search, offset: `${asked.offset}`, limit: `${limit}` });
+    if (asked !== wanted) return;
+    wanted.offset = found.offset;
+    total = found.total;
+    update(body, ...found.rows.map((row) => el('tr', {}, ...columns.map(([, cell, align]) => el('td', { class: align ?? '' }, cell(row))))));
+    update(range, `${count(found.offset + 1)}–${count(found.offset + found.rows.length)} of ${count(total)}`);
+    update(nothing, asked.search ? 'Nothing matches.' : empty);
+    rows.hidden = total === 0;
+    nothing.hidden = total > 0;
+    foot.hidden = total <= limit;
+    // A disabled button would drop the keyboard's focus.
+    previous.ariaDisabled = `${found.offset === 0}`;
+    next.ariaDisabled = `${found.offset + limit >= total}`;
+  }
+
+  const element = el('section', { class: 'card' }, el('div', { class: 'bar' }, el('h2', {}, title), input), rows, nothing, foot);
+  return { element, refresh, close: () => clearTimeout(typing) };
+}

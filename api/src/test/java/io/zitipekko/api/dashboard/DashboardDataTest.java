@@ -1,0 +1,101 @@
+package io.zitipekko.api.dashboard;
+
+import static io.zitipekko.actors.controller.status.LinkStatus.State.CONNECTED;
+import static io.zitipekko.actors.controller.status.LinkStatus.State.DUPLICATE;
+import static io.zitipekko.actors.controller.status.LinkStatus.State.FAILED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.zitipekko.actors.controller.diagnosis.Health;
+import io.zitipekko.actors.controller.event.fabric.RouterEvent;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.api.dashboard.Snapshot.Link;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+final class DashboardDataTest {
+    private final ExampleNetwork network = new ExampleNetwork();
+
+    @Test
+    void aSmallMapHasEveryLinkWithWhatIsKnownOfIt() {
+        List.of("a", "b", "c").forEach(network::router);
+        network.link("a", "b", CONNECTED, Duration.ofMillis(12));
+        network.link("b", "a", DUPLICATE, Duration.ofMillis(12));
+        network.link("b", "c", CONNECTED, ExampleNetwork.UNMEASURED);
+        network.link("c", "a", FAILED, Duration.ofMillis(3));
+        network.report("a", Map.of("a-b", 500.0));
+
+        assertThat(Overview.of(network.snapshot(), "").links())
+                .extracting(Link::id, Link::state, Link::latency, Link::traffic)
+                .containsExactly(
+                        tuple("c-a", "failed", 3.0, 0L),
+                        tuple("a-b", "up", 12.0, 1000L),
+                        tuple("b-c", "up", null, null));
+
+        network.traffic.on(new RouterEvent(Instant.EPOCH, "router-offline", new RouterId("a"), "a", ""));
+        assertThat(network.snapshot().links).extracting(Link::traffic).containsOnlyNulls();
+    }
+
+    @Test
+    void aLargeMapKeepsWhatIsBrokenOrBusyAndCountsTheRest() {
+        for (int i = 0; i < 700; i++) {
+            network.router("r" + i);
+        }
+        for (int i = 100; i < 200; i++) {
+            for (int j = i + 1; j < 200; j++) {
+                network.link("r" + i, "r" + j, i == 198 ? FAILED : CONNECTED, Duration.ofMillis(j));
+            }
+        }
+        network.report("r150", Map.of("r150-r160", 1.0));
+        Snapshot snapshot = network.snapshot(new Health.Problem("r99", "is offline"));
+
+        Overview map = Overview.of(snapshot, "");
+
+        assertThat(map.routers()).hasSize(Overview.MOST_ROUTERS).anyMatch(router -> router.name()
+                .equals("r99"));
+        assertThat(map.links()).extracting(Link::id).containsExactly("r198-r199", "r150-r160");
+        assertThat(map.counts()).extracting("routers", "links", "linksUp").containsExactly(700, 4950, 4949L);
+        assertThat(Overview.of(snapshot, "r120").links())
+                .hasSize(Overview.CHOSEN_LINKS)
+                .allMatch(link -> link.touches("r120"));
+    }
+
+    @Test
+    void tablesAreSearchedAndPagedAndAnOffsetPastTheEndGivesTheLastPage() {
+        List.of("db3", "DB1", "db2", "web")
+                .forEach(name -> network.service(name, name.equals("web") ? "public" : "private"));
+
+        assertThat(services(new Search("dB", 0, 2))).containsExactly("DB1", "db2");
+        assertThat(services(new Search("db", Integer.MAX_VALUE, 2))).containsExactly("db3");
+        assertThat(services(new Search("#pub", 0, 2))).containsExactly("web");
+        assertThat(services(new Search("mail", 4, 2))).isEmpty();
+    }
+
+    private List<String> services(Search search) {
+        return new Tables(network.snapshot(), network.fabric, search, Instant.EPOCH)
+                .services().rows().stream().map(Tables.ServiceRow::name).toList();
+    }
+
+    @Test
+    void viewersShareOneResultWhichIsKeptLongerIfItTookLonger() {
+        AtomicLong nanos = new AtomicLong();
+        List<Duration> delays = new ArrayList<>();
+        List<Runnable> expiries = new ArrayList<>();
+        SharedResult<Long> shared = new SharedResult<>(() -> nanos.addAndGet(1_000_000_000), nanos::get, delay -> {
+            delays.add(delay);
+            return expiries::add;
+        });
+
+        assertThat(List.of(shared.get(), shared.get()))
+                .allSatisfy(result -> assertThat(result).isCompletedWithValue(1_000_000_000L));
+        assertThat(delays).containsExactly(Duration.ofSeconds(19));
+
+        expiries.get(0).run();
+        assertThat(shared.get()).isCompletedWithValue(2_000_000_000L);
+    }
+}
