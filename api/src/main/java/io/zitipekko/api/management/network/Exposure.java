@@ -10,6 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.Config;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
+import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
+import io.zitipekko.actors.model.entity.Entity;
 import java.util.Optional;
 
 /**
@@ -33,6 +39,17 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
 
     static Place place(String service) {
         return Place.FILE.key(NetworkFile.EXPOSE).key(service);
+    }
+
+    /** Whether the entity has the type and the name of one of the service's {@link #parts}. */
+    static boolean hasPart(String service, Entity entity) {
+        return entity instanceof Service same && same.name().equals(service)
+                || entity instanceof Config config
+                        && List.of(service + INTERCEPT, service + HOST).contains(config.name())
+                || entity instanceof ServicePolicy access
+                        && List.of(service + BIND, service + DIAL).contains(access.name())
+                || entity instanceof EdgeRouterPolicy users && users.name().equals(service + ROUTERS)
+                || entity instanceof ServiceEdgeRouterPolicy carriers && carriers.name().equals(service + ROUTERS);
     }
 
     /** Empty if the short form has a mistake. */

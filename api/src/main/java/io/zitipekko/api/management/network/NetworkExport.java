@@ -13,6 +13,7 @@ import io.zitipekko.api.management.entity.Reading;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import io.zitipekko.actors.model.type.Ephemeral;
 import java.util.TreeMap;
 
 /** Writes the network as a file, sorted by name. Leaves out what every controller has by itself. */
@@ -38,7 +39,7 @@ final class NetworkExport {
             String exposed = Ownership.exposed(stored.entity());
             if (exposed == null || !shortForms.containsKey(exposed)) {
                 ObjectNode fields = stored.written(forms, view);
-                if (!isImplied(stored.entity(), fields)) {
+                if (!isLeftOut(stored.entity(), fields)) {
                     content.computeIfAbsent(stored.section().key(), first -> new TreeMap<>())
                             .put(stored.name(), fields);
                 }
@@ -54,8 +55,12 @@ final class NetworkExport {
         return file;
     }
 
-    private static boolean isImplied(Entity entity, ObjectNode fields) {
+    private static boolean isLeftOut(Entity entity, ObjectNode fields) {
         if (entity instanceof Identity identity) {
+            // An apply would bring back an ephemeral identity after its deletion.
+            if (Ephemeral.timeout(identity).isPresent()) {
+                return true;
+            }
             return identity.defaultAdmin()
                     ? fields.size() == 1
                     : identity.type().equals(Identities.TYPE_ROUTER) && fields.isEmpty();

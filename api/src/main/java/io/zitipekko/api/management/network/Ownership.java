@@ -19,8 +19,11 @@ final class Ownership {
         return entity.meta().tags().get(FILE) instanceof String name ? name : null;
     }
 
+    /** The name must fit, too: a copy of a part has its tags, and anybody who may edit an entity can set them. */
     static @Nullable String exposed(Entity entity) {
-        return entity.meta().tags().get(EXPOSED) instanceof String name ? name : null;
+        return entity.meta().tags().get(EXPOSED) instanceof String service && Exposure.hasPart(service, entity)
+                ? service
+                : null;
     }
 
     /**

@@ -154,6 +154,42 @@ class NetworkApiTest {
     }
 
     @Test
+    void unexposeLeavesCopiesAndOtherEntitiesThatHaveItsTag() {
+        apply("{'expose': {'mail': {'on': 'db1', 'to': 25}}}", "");
+        String tags = "'tags': {'exposedService': 'mail'}}";
+        String copy = world.post("services", json("{'name': 'mail-copy', 'encryptionRequired': true, " + tags).toString())
+                .id();
+        String server = world.post(
+                        "identities",
+                        json("{'name': 'mail', 'type': 'Default', 'isAdmin': false, " + tags).toString())
+                .id();
+
+        assertThat(apply("{}", ", 'unexpose': ['mail']").at("/counts/delete").asInt())
+                .isEqualTo(Exposure.PARTS);
+
+        world.get("services/" + copy).ok();
+        world.get("identities/" + server).ok();
+    }
+
+    @Test
+    void anExportHasNoEphemeralIdentities() {
+        apply("{'identities': {'runner': {'tags': {'ziti-pekko-ephemeral': '1h'}}}}", "");
+
+        assertThat(world.get("network").data().path("identities").fieldNames())
+                .toIterable()
+                .contains("alice")
+                .doesNotContain("runner");
+    }
+
+    @Test
+    void aFileCannotChangeBuiltInEntities() {
+        assertThat(problems("{'configTypes': {'host.v1': {'schema': {'type': 'object'}}}}", ""))
+                .singleElement()
+                .asString()
+                .contains("cannot be changed");
+    }
+
+    @Test
     void allMistakesAreReportedAtOnceAndNothingChanges() {
         long index = world.model.view().index();
 
