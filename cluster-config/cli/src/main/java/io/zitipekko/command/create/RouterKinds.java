@@ -6,6 +6,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** {@code create config router edge|fabric}, with the options and environment variables of OpenZiti's scripts. */
@@ -34,6 +39,12 @@ abstract class RouterKinds implements Runnable {
     String controller =
             variable("ZITI_CTRL_ADVERTISED_ADDRESS", "localhost") + ":" + variable("ZITI_CTRL_ADVERTISED_PORT", "1280");
 
+    @Option(names = "--tunneler", hidden = true)
+    boolean ofEarlierReleases;
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
     @Mixin
     CreateFileCommand.Output output = new CreateFileCommand.Output();
 
@@ -46,15 +57,34 @@ abstract class RouterKinds implements Runnable {
 
     @Override
     public void run() {
-        // Release 0.1.0 read 'create config router edge' as a router with that name.
-        String folder = name == null || name.isBlank()
-                ? getClass().getAnnotation(Command.class).name()
-                : name;
+        ParseResult given = spec.commandLine().getParseResult();
+        CommandLine parent = spec.commandLine().getParent();
+        if (name == null || name.isBlank()) {
+            runAsName(given, parent);
+            return;
+        }
+        if (!parent.getParseResult().matchedArgs().isEmpty()) {
+            throw new CommandFailure("put all options after '" + spec.name() + "'");
+        }
         output.write(MinimalConfigs.router(
-                folder,
+                name,
                 CreateFileCommand.address("--address", address),
                 CreateFileCommand.address("--controller", controller),
                 roles()));
+    }
+
+    /** Without --routerName, this command's own name is the router's, as in release 0.1.0. */
+    private void runAsName(ParseResult given, CommandLine parent) {
+        for (OptionSpec option : given.matchedOptions()) {
+            OptionSpec same = parent.getCommandSpec().findOption(option.longestName());
+            if (same == null) {
+                throw new CommandFailure(option.longestName() + " needs a router's name: add --routerName NAME");
+            }
+            same.setValue(option.getValue());
+        }
+        CreateFileCommand.Router router = parent.getCommand();
+        router.name = spec.name();
+        router.run();
     }
 
     @Command(name = "edge", description = "Generate the config file of an edge router, which accepts SDK connections.")
@@ -68,9 +98,6 @@ abstract class RouterKinds implements Runnable {
                 description =
                         "none, host, proxy or tproxy. The router must allow a tunneler: see 'edge create edge-router -t' (default: host).")
         String mode = "host";
-
-        @Option(names = "--tunneler", hidden = true)
-        boolean ofEarlierReleases;
 
         @Option(
                 names = "--lanInterface",

@@ -71,6 +71,19 @@ class OpenZitiScriptsIT {
     }
 
     @Test
+    void aRouterMayStillBeNamedEdgeOrFabric() {
+        for (String form : List.of("%s", "%s --address r.example:1 --tunneler", "--address r.example:1 %s --controller c.example:2")) {
+            String command = "create config router " + form;
+            for (String name : List.of("edge", "fabric")) {
+                assertThat(printed(command.formatted(name).split(" ")))
+                        .isEqualTo(printed(command.formatted("other").split(" ")).replace("other/", name + "/"));
+            }
+        }
+        assertThat(CommandLines.refusal("create", "config", "router", "edge", "--private"))
+                .contains("add --routerName");
+    }
+
+    @Test
     void theFabricListsTerminatorsAndServices() {
         run("edge", "create", "service", "listed");
         run("edge", "create", "edge-router", "lister");
