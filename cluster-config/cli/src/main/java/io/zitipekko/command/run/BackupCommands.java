@@ -42,7 +42,10 @@ final class BackupCommands {
                 return;
             }
             Path data = ControllerConfigReader.read(file).dataDir();
-            StoreCopy.copy(data, target);
+            Progress progress = Progress.of("backing up");
+            try (progress) {
+                StoreCopy.copy(data, target);
+            }
             System.out.println("backup written to " + target
                     + "; to restore it, stop the controller and put this folder in place of " + data
                     + ". In an HA cluster, never restore a single member: add it again with an empty data directory");

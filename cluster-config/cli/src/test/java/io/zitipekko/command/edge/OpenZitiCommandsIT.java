@@ -120,7 +120,10 @@ class OpenZitiCommandsIT {
 
         assertThat(run("list identities -i viewer")).contains("Default Admin");
         assertThat(run("fabric inspect connected-routers -i viewer")).contains("connectTime");
+        Path file = Files.writeString(folder.resolve("viewed.yml"), "services:\n  refused:\n");
+        assertThat(run("plan " + file + " -i viewer")).contains("1 to create");
         for (String change : List.of(
+                "apply " + file,
                 "create service refused",
                 "delete service db",
                 "fabric db snapshot",
