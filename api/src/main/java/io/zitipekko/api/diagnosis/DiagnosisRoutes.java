@@ -95,6 +95,16 @@ public final class DiagnosisRoutes {
                 !optional(request, "trial").orElse("true").equals("false"),
                 request.requireCaller().identityId(),
                 own);
+        if (question.trial()
+                && question.address().isPresent()
+                && own.isEmpty()
+                && !request.requireCaller().admin()) {
+            // Otherwise a reader could scan every subnet that a host forwards to.
+            throw ApiErrors.unauthorized()
+                    .because(
+                            "UNHANDLED",
+                            "only administrators may choose the address of a trial connection: leave out the address");
+        }
         return diagnosis.explain(question).thenApply(answer -> ApiResponse.ok(json(identity, service, answer)));
     }
 

@@ -2,7 +2,13 @@ package io.zitipekko.api.management.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.entity.Config;
+import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
+import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
+import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
 import java.util.ArrayList;
@@ -10,12 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.entity.Config;
-import io.zitipekko.actors.model.entity.ServicePolicy;
-import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
-import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
-import io.zitipekko.actors.model.entity.Entity;
 import java.util.Optional;
 
 /**
@@ -49,7 +49,8 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
                 || entity instanceof ServicePolicy access
                         && List.of(service + BIND, service + DIAL).contains(access.name())
                 || entity instanceof EdgeRouterPolicy users && users.name().equals(service + ROUTERS)
-                || entity instanceof ServiceEdgeRouterPolicy carriers && carriers.name().equals(service + ROUTERS);
+                || entity instanceof ServiceEdgeRouterPolicy carriers
+                        && carriers.name().equals(service + ROUTERS);
     }
 
     /** Empty if the short form has a mistake. */

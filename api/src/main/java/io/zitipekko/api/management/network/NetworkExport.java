@@ -7,13 +7,13 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.type.Ephemeral;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.management.entity.Reading;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import io.zitipekko.actors.model.type.Ephemeral;
 import java.util.TreeMap;
 
 /** Writes the network as a file, sorted by name. Leaves out what every controller has by itself. */

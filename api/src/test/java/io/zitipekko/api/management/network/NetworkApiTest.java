@@ -157,11 +157,15 @@ class NetworkApiTest {
     void unexposeLeavesCopiesAndOtherEntitiesThatHaveItsTag() {
         apply("{'expose': {'mail': {'on': 'db1', 'to': 25}}}", "");
         String tags = "'tags': {'exposedService': 'mail'}}";
-        String copy = world.post("services", json("{'name': 'mail-copy', 'encryptionRequired': true, " + tags).toString())
+        String copy = world.post(
+                        "services",
+                        json("{'name': 'mail-copy', 'encryptionRequired': true, " + tags)
+                                .toString())
                 .id();
         String server = world.post(
                         "identities",
-                        json("{'name': 'mail', 'type': 'Default', 'isAdmin': false, " + tags).toString())
+                        json("{'name': 'mail', 'type': 'Default', 'isAdmin': false, " + tags)
+                                .toString())
                 .id();
 
         assertThat(apply("{}", ", 'unexpose': ['mail']").at("/counts/delete").asInt())

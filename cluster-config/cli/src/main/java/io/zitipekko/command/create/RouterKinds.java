@@ -4,14 +4,14 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.config.MinimalConfigs;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 /** {@code create config router edge|fabric}, with the options and environment variables of OpenZiti's scripts. */
 abstract class RouterKinds implements Runnable {

@@ -54,7 +54,7 @@ public final class Foreground {
         }
     }
 
-    /** Blocks until SIGTERM or SIGINT. Then calls {@code stop} and waits up to 9 s for it. Returns the exit code. */
+    /** Blocks until SIGTERM, SIGINT or an interrupt. Then calls {@code stop} and waits up to 9 s for it. Returns the exit code. */
     public static int untilStopped(Supplier<? extends CompletionStage<?>> stop) {
         return untilStopped(stop, new CompletableFuture<Void>());
     }
@@ -62,27 +62,29 @@ public final class Foreground {
     /** As {@link #untilStopped(Supplier)}, but also returns when {@code ended} completes. The exit code is 1 then, because the node failed. */
     public static int untilStopped(Supplier<? extends CompletionStage<?>> stop, CompletionStage<?> ended) {
         CountDownLatch over = new CountDownLatch(1);
-        Thread hook = new Thread(
-                () -> {
-                    try {
-                        stop.get().toCompletableFuture().get(LONGEST_STOP.toMillis(), TimeUnit.MILLISECONDS);
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    } catch (TimeoutException e) {
-                        System.err.println("ziti-pekko: shutdown timed out after " + LONGEST_STOP.toSeconds()
-                                + " s; exiting anyway");
-                    } catch (Exception e) {
-                        System.err.println("ziti-pekko: unclean shutdown: " + Explanation.of(e));
-                    } finally {
-                        over.countDown();
-                    }
-                },
-                "stop");
+        Runnable stopping = () -> {
+            try {
+                stop.get().toCompletableFuture().get(LONGEST_STOP.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (TimeoutException e) {
+                System.err.println(
+                        "ziti-pekko: shutdown timed out after " + LONGEST_STOP.toSeconds() + " s; exiting anyway");
+            } catch (Exception e) {
+                System.err.println("ziti-pekko: unclean shutdown: " + Explanation.of(e));
+            } finally {
+                over.countDown();
+            }
+        };
+        Thread hook = new Thread(stopping, "stop");
         Runtime.getRuntime().addShutdownHook(hook);
         ended.whenComplete((v, failure) -> over.countDown());
         try {
             over.await();
         } catch (InterruptedException e) {
+            // The process goes on, so the hook would come too late.
+            Runtime.getRuntime().removeShutdownHook(hook);
+            stopping.run();
             Thread.currentThread().interrupt();
         }
         return ended.toCompletableFuture().isDone() ? 1 : 0;

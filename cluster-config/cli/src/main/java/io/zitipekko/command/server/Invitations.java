@@ -31,7 +31,10 @@ record Invitations(ManagementClient client, Consumer<String> note) {
 
     /** The token of a new identity, or a new token for an existing one. */
     String identity(String name, Invitation wanted) {
-        Optional<JsonNode> found = named(IDENTITIES, name);
+        // 'explain' gives the id if the name would not survive a terminal.
+        Optional<JsonNode> found = name.startsWith("id:")
+                ? Optional.of(client.get(IDENTITIES + "/" + client.resolve(IDENTITIES, name)))
+                : named(IDENTITIES, name);
         ObjectNode fields = roles(wanted);
         wanted.ephemeral().ifPresent(timeout -> {
             // The API replaces tags as a whole.
@@ -67,7 +70,8 @@ record Invitations(ManagementClient client, Consumer<String> note) {
                 wanted.roles().isEmpty() ? texts(identity.path("roleAttributes")) : String.join(",", wanted.roles());
         note.accept("this token is for the existing "
                 + (identity.path("isAdmin").asBoolean() ? "administrator" : "identity")
-                + " '" + name + "', with " + (roles.isEmpty() ? "no roles" : "the roles " + roles)
+                + " '" + identity.path("name").asText() + "', with "
+                + (roles.isEmpty() ? "no roles" : "the roles " + roles)
                 + "; its earlier tokens no longer work");
         return token;
     }

@@ -25,7 +25,10 @@ import picocli.CommandLine.Parameters;
         description =
                 "Invite a machine, a user or a router. Prints the command to run there, with an enrollment token.")
 public final class InviteCommand implements Runnable {
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Name of the identity, the router or the key.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Name of the identity, the router or the key. An existing identity may be given as id:ID.")
     String name = "";
 
     @Option(

@@ -1,12 +1,12 @@
 package io.zitipekko.command.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.command.CommandLines;
-import io.zitipekko.command.Main;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.node.LocalSystem;
@@ -26,11 +26,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -41,12 +41,16 @@ import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Breaks a working service in one way at a time. {@code explain} must name the fault, and its command must cure it. */
 @Isolated
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ExplainIT {
 
     /** Needs quoting in a shell. */
@@ -124,7 +128,9 @@ final class ExplainIT {
         explainUntil(answer -> answer.path("result").asText().equals("ok"));
     }
 
+    /** First, because the routes of other tests' dials linger for seconds. */
     @Test
+    @Order(1)
     void aWorkingServiceHoldsAtEveryStepAndTheTrialLeavesNoTrace() {
         Said said = say("explain", ALICE, "db");
 
@@ -139,20 +145,18 @@ final class ExplainIT {
     }
 
     @Test
-    void anIdentityThatIsNotEnrolled() throws IOException {
+    void anIdentityThatIsNotEnrolled() {
         api.delete(
                 "authenticators",
                 api.get("identities/" + api.resolve("identities", ALICE) + "/authenticators")
                         .at("/0/id")
                         .asText());
 
-        for (List<String> command : fault("enrollment", "is not enrolled")) {
-            run(command.stream()
-                    .map(word ->
-                            word.endsWith(".jwt") ? folder.resolve("new.jwt").toString() : word)
-                    .toArray(String[]::new));
-        }
-        alice = Enrollment.withOneTimeToken(Files.readString(folder.resolve("new.jwt")));
+        List<List<String>> fix = fault("enrollment", "is not enrolled");
+        assertThat(fix).containsExactly(List.of("invite", ALICE));
+        run("invite", "id:" + api.resolve("identities", ALICE));
+        String line = say(fix.get(0).toArray(String[]::new)).text().strip();
+        alice = Enrollment.withOneTimeToken(line.substring(line.lastIndexOf(' ') + 1));
 
         assertDialWorks();
     }
@@ -252,29 +256,24 @@ final class ExplainIT {
     }
 
     @Test
-    void aHostThatIsOffline() throws IOException, InterruptedException {
+    void aHostThatIsOffline() throws InterruptedException {
         await(host.close());
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
-        String server = network.home().apiAddress();
-        fault("host", "'db1' does not host 'db'")
-                .get(0)
-                .forEach(word -> command.add(word.replace("HOST:PORT", server)));
+        String[] command = fault("host", "'db1' does not host 'db'").get(0).stream()
+                .map(word -> word.replace("HOST:PORT", network.home().apiAddress())
+                        .replace("db1.json", network.home().identityFile("db1").toString()))
+                .toArray(String[]::new);
         assertThat(say("status").text()).contains("db has no host");
+        run("expose", "web", "--on", "db1", "--to", "80", "--allow", ALICE, "--via", "router-b");
+        assertThat(say("explain", ALICE, "web").text()).endsWith(" up\n");
+        run("unexpose", "web");
 
-        Process started = new ProcessBuilder(command)
-                .directory(network.home().identityFile("db1").getParent().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("host.log").toFile())
-                .start();
+        Thread started = new Thread(() -> CommandLines.run(command));
+        started.start();
         try {
             assertDialWorks();
         } finally {
-            started.destroyForcibly().waitFor();
+            started.interrupt();
+            started.join();
             startHost();
         }
     }
@@ -334,6 +333,37 @@ final class ExplainIT {
         assertThat(say("explain", "-j", "-i", aliceFile(), "secret").text().replace("secret", "nothing"))
                 .contains("does not exist")
                 .isEqualTo(say("explain", "-j", "-i", aliceFile(), "nothing").text());
+    }
+
+    @Test
+    void aUserWhoAsksTooOftenIsRefused() throws IOException {
+        network.enrollIdentity("eager");
+        ZitiContext eager =
+                await(ZitiContext.connect(system, network.home().identityFile("eager"), ZitiOptions.DEFAULTS));
+
+        assertThatThrownBy(() -> IntStream.range(0, 300).forEach(i -> await(eager.get("diagnosis/explain?service=db"))))
+                .hasMessageContaining("429");
+
+        await(eager.close());
+    }
+
+    @Test
+    void aReaderCannotChooseWhereATrialConnects() {
+        network.enrollIdentity("reader");
+        api.patch(
+                "identities",
+                api.resolve("identities", "reader"),
+                JSON.createObjectNode().set("permissions", JSON.valueToTree(List.of("admin_readonly"))));
+        run("edge", "login", "--file", network.home().identityFile("reader").toString(), "-i", "reader");
+        run("edge", "use", "reader");
+        try {
+            run("explain", ALICE, "db");
+            assertThat(CommandLines.refusal("explain", ALICE, "db", "--address", "127.0.0.1:1"))
+                    .contains("only administrators");
+        } finally {
+            run("edge", "use", "default");
+        }
+        run("explain", ALICE, "db", "--address", "127.0.0.1:1");
     }
 
     @Test

@@ -72,11 +72,13 @@ class OpenZitiScriptsIT {
 
     @Test
     void aRouterMayStillBeNamedEdgeOrFabric() {
-        for (String form : List.of("%s", "%s --address r.example:1 --tunneler", "--address r.example:1 %s --controller c.example:2")) {
+        for (String form : List.of(
+                "%s", "%s --address r.example:1 --tunneler", "--address r.example:1 %s --controller c.example:2")) {
             String command = "create config router " + form;
             for (String name : List.of("edge", "fabric")) {
                 assertThat(printed(command.formatted(name).split(" ")))
-                        .isEqualTo(printed(command.formatted("other").split(" ")).replace("other/", name + "/"));
+                        .isEqualTo(
+                                printed(command.formatted("other").split(" ")).replace("other/", name + "/"));
             }
         }
         assertThat(CommandLines.refusal("create", "config", "router", "edge", "--private"))

@@ -13,6 +13,7 @@ import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.identity.IdentityStatus;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
@@ -79,6 +80,10 @@ public final class Diagnosis {
     private final LiveIdentities identities;
     private final InstantSource clock;
     private final TrialQuota quota;
+
+    /** One question can search paths from many routers and ask each of them, and every identity may ask. */
+    private final TrialQuota questionsOfUsers;
+
     private final Certificates certificates;
     private final RecentRefusals refusals;
 
@@ -101,6 +106,7 @@ public final class Diagnosis {
         this.identities = identities;
         this.clock = clock;
         this.quota = new TrialQuota(clock);
+        this.questionsOfUsers = new TrialQuota(clock);
         this.certificates = new Certificates(settings);
         this.refusals = new RecentRefusals(model);
         events.subscribe(refusals::on);
@@ -142,14 +148,26 @@ public final class Diagnosis {
                 .or(() -> view.find(type, byName, named.replaceFirst("^name:", "")));
     }
 
-    /** Walks the way from an identity to a service, up to the first fault. */
+    /**
+     * Walks the way from an identity to a service, up to the first fault. Fails with {@link BoundedWork.Overloaded} if
+     * the identity itself asks too often.
+     */
     public CompletionStage<Answer> explain(Question question) {
-        return identities
-                .status(question.identity().id())
-                .thenCompose(status -> walk(question, status))
-                .thenApply(answer -> question.ownSession().isEmpty()
-                        ? answer
-                        : new Answer(answer.steps().stream().map(Step::redacted).toList(), answer.appData()));
+        if (question.ownSession().isEmpty()) {
+            return walk(question);
+        }
+        if (!questionsOfUsers.take(question.asker())) {
+            return CompletableFuture.failedFuture(new BoundedWork.Overloaded("diagnosis"));
+        }
+        return CompletableFuture.completedStage(question)
+                .thenCompose(this::walk)
+                .thenApply(answer ->
+                        new Answer(answer.steps().stream().map(Step::redacted).toList(), answer.appData()))
+                .whenComplete((answer, failure) -> questionsOfUsers.finished());
+    }
+
+    private CompletionStage<Answer> walk(Question question) {
+        return identities.status(question.identity().id()).thenCompose(status -> walk(question, status));
     }
 
     private CompletionStage<Answer> walk(Question question, IdentityStatus status) {

@@ -2,7 +2,6 @@ package io.zitipekko.actors.controller.diagnosis;
 
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
@@ -12,7 +11,6 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
@@ -126,19 +124,6 @@ record Fixes(ModelView view) {
 
     String update(EdgeRouter router, String option) {
         return line("edge", "update", router.transit() ? "transit-router" : "edge-router", ref(router), option);
-    }
-
-    /** A new one-time token, in place of the given certificates and an earlier token. */
-    String[] enroll(Identity identity, List<Authenticator> replaced) {
-        List<String> commands = new ArrayList<>();
-        replaced.forEach(old ->
-                commands.add(line("edge", "delete", "authenticator", old.id().value())));
-        view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.id()).stream()
-                .filter(earlier -> earlier.method().equals("ott"))
-                .forEach(earlier -> commands.add(
-                        line("edge", "delete", "enrollment", earlier.id().value())));
-        commands.add(line("edge", "create", "enrollment", "ott", ref(identity), "-o", stem(identity.name()) + ".jwt"));
-        return commands.toArray(String[]::new);
     }
 
     /** Why a router that is not online cannot be used, with the fix. */

@@ -42,6 +42,8 @@ import java.util.stream.Collectors;
  */
 record LoginSteps(ModelView view, Identity identity, boolean connected, Instant now) {
 
+    private static final String INVITE = "Invite it, and run the printed line on its machine:";
+
     /** The steps up to the first that fails. */
     List<Step> all() {
         List<Step> steps = new ArrayList<>();
@@ -105,7 +107,7 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
                                         ? ", and has not used its token"
                                         : ", and its token has expired")
                                 .orElse(""))
-                .fix("Create a new token, and enroll the device with it:", fixes().enroll(identity, List.of()));
+                .fix(INVITE, Fixes.line("invite", fixes().ref(identity)));
     }
 
     private Step login() {
@@ -149,12 +151,11 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
             return LOGIN.unknown("the stored certificate of " + name() + " cannot be read");
         }
         X509Certificate leaf = known.get();
-        String[] again = fixes().enroll(identity, List.of(authenticator));
         if (!CertificateLogin.acceptsDates(policy, leaf, now)) {
             return LOGIN.failed("the certificate of " + name() + " is only valid from "
                             + leaf.getNotBefore().toInstant() + " to "
                             + leaf.getNotAfter().toInstant())
-                    .fix("Create a new token, and enroll the device with it:", again);
+                    .fix(INVITE, Fixes.line("invite", fixes().ref(identity), "--re-enroll"));
         }
         if (!stored.issuedByNetwork() && !connected) {
             return view.all(Cas.TYPE).stream().anyMatch(Ca::admitsLogIn)

@@ -247,7 +247,10 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         Step fault =
                 HOST.failed(text + (fabric.isConnected(host.id()) ? ", although it is connected" : ": it is offline"));
         return configured
-                ? fault.fix("Start the tunneler on its machine." + otherwise, Fixes.line("tunnel", "run", "-i", file))
+                ? fault.fix(
+                        "Start the tunneler on its machine; with an identity file, use 'tunnel run -i FILE'."
+                                + otherwise,
+                        "up")
                 : fault.fix(
                         "Start the application that hosts it, or forward it to a server." + otherwise,
                         Fixes.line("host", "-i", file, "--", service.name().replaceAll("\\p{C}", "?"), "HOST:PORT"));

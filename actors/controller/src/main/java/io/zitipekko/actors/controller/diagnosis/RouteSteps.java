@@ -24,6 +24,7 @@ import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.refusal.PlainText;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,11 +121,10 @@ record RouteSteps(
                         Fixes.line("fabric", "update", "link", link.id().value(), "--down=false"));
             }
         }
+        Set<RouterId> besideBoth = neighbors(links, from);
+        besideBoth.retainAll(neighbors(links, to));
         for (EdgeRouter between : view.all(EdgeRouters.TYPE)) {
-            Set<RouterId> it = Set.of(between.id());
-            if (between.noTraversal()
-                    && links.stream().anyMatch(link -> link.usable() && joins(link, from, it))
-                    && links.stream().anyMatch(link -> link.usable() && joins(link, it, to))) {
+            if (between.noTraversal() && besideBoth.contains(between.id())) {
                 return step.fix(
                         "Let circuits pass through router " + quoted(between.name()) + ":",
                         new Fixes(view).update(between, "--no-traversal=false"));
@@ -133,6 +133,19 @@ record RouteSteps(
         return step.fix(
                 "One of the routers must reach the other's link listener. Their logs say why they cannot. See the links:",
                 "fabric list links");
+    }
+
+    private static Set<RouterId> neighbors(List<LinkStatus> links, Collection<RouterId> routers) {
+        Set<RouterId> found = new HashSet<>();
+        for (LinkStatus link : links) {
+            if (link.usable() && routers.contains(link.source())) {
+                found.add(link.dest());
+            }
+            if (link.usable() && routers.contains(link.dest())) {
+                found.add(link.source());
+            }
+        }
+        return found;
     }
 
     private static boolean joins(LinkStatus link, Collection<RouterId> some, Collection<RouterId> others) {

@@ -8,7 +8,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Limits trial connections, which reach other people's servers. Thread-safe. */
+/** Limits costly work for each caller, such as trial connections, which reach other people's servers. Thread-safe. */
 final class TrialQuota {
 
     static final int BURST = 30;
