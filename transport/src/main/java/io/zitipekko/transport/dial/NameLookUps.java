@@ -9,12 +9,16 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /** Runs name look-ups on their own threads. Concurrent dials of the same name share one look-up. Thread-safe. */
 final class NameLookUps {
     private final NameResolver resolver;
     private final Executor threads;
     private final ConcurrentHashMap<String, CompletableFuture<List<InetAddress>>> running = new ConcurrentHashMap<>();
+
+    volatile Function<List<InetAddress>, CompletionStage<List<InetAddress>>> correction =
+            CompletableFuture::completedStage;
 
     NameLookUps(NameResolver resolver, Executor threads) {
         this.resolver = resolver;
@@ -33,10 +37,7 @@ final class NameLookUps {
         }
         CompletableFuture<List<InetAddress>> mine = new CompletableFuture<>();
         CompletableFuture<List<InetAddress>> other = running.putIfAbsent(host, mine);
-        if (other != null) {
-            return other;
-        }
-        return mine.completeAsync(() -> resolve(host), threads);
+        return (other != null ? other : mine.completeAsync(() -> resolve(host), threads)).thenCompose(correction);
     }
 
     private List<InetAddress> resolve(String host) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -111,6 +112,11 @@ public final class TcpDialer implements Extension {
     /** All addresses of a name, the preferred one first. The look-up runs on a thread of its own. */
     public CompletionStage<List<InetAddress>> addresses(String host) {
         return names.addresses(host);
+    }
+
+    /** Passes the result of each look-up through a function. A tunneler needs the real addresses of names that it intercepts. */
+    public void correctLookUps(Function<List<InetAddress>, CompletionStage<List<InetAddress>>> correction) {
+        names.correction = correction;
     }
 
     private static final class Id extends AbstractExtensionId<TcpDialer> {

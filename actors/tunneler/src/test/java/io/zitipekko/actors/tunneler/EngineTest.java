@@ -53,13 +53,10 @@ final class EngineTest {
             EngineSettings.BARE
                     .withIntercepts()
                     .withLimits(new Limits(4, 1_000, 1_500))
-                    .withHosting(HostSettings.BY_CONFIGS
-                            .withSockets((system, to, source, timeout) -> Flow.of(ByteString.class)
+                    .withHosting(HostSettings.BY_CONFIGS.withSockets(
+                            (system, to, source, timeout) -> Flow.of(ByteString.class)
                                     .mapMaterializedValue(any ->
-                                            CompletableFuture.completedFuture(new TcpConnection(PROGRAM, PROGRAM))))
-                            .withResolver(allowed -> Flow.of(ByteString.class)
-                                    .map(name ->
-                                            ByteString.fromString("allowed: " + allowed.test(name.utf8String()))))));
+                                            CompletableFuture.completedFuture(new TcpConnection(PROGRAM, PROGRAM))))));
 
     private record Connection(BoundedSourceQueue<ByteString> out, Circuit circuit, SinkQueueWithCancel<ByteString> in) {
         String ask(String text) {
@@ -235,7 +232,10 @@ final class EngineTest {
         Connection names = run(engine.dials()
                 .resolver(engine.dials().table().ofWildcard("a.web").orElseThrow(), PROGRAM));
 
-        assertThat(List.of(names.ask("a.web"), names.ask("a.db"))).containsExactly("allowed: true", "allowed: false");
+        // Addresses never travel, so no name server is asked.
+        String query = "{\"id\":1,\"question\":[{\"name\":\"%s\",\"type\":1}]}";
+        assertThat(names.ask(query.formatted("a.web"))).as("not implemented").contains("\"status\":4");
+        assertThat(names.ask(query.formatted("a.db"))).as("refused").contains("\"status\":5");
     }
 
     private DatagramFlows flows(

@@ -44,7 +44,8 @@ final class IdentityDirectory implements AutoCloseable {
     IdentityDirectory(Path directory, Logins logins) {
         this.directory = directory;
         this.logins = logins;
-        var unused = timer.scheduleWithFixedDelay(this::look, 0, 1, TimeUnit.SECONDS);
+        look();
+        var unused = timer.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
     }
 
     private void look() {

@@ -1,7 +1,9 @@
 package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
+import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.node.tunnel.SdkOverlay;
@@ -10,11 +12,13 @@ import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Explanation;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +35,7 @@ final class Logins {
     private final Engine engine;
     private final CredentialOptions proof;
     private final boolean several;
-    private final Map<String, CompletableFuture<ZitiContext>> logins = new HashMap<>();
+    private final Map<String, CompletableFuture<ZitiContext>> logins = new ConcurrentHashMap<>();
 
     /** @param several whether a prompt must say which identity asks */
     Logins(ActorSystem<?> system, Engine engine, CredentialOptions proof, boolean several) {
@@ -88,6 +92,16 @@ final class Logins {
         } else if (failure != null) {
             engine.add(key, Overlay.unavailable(Explanation.of(failure)));
         }
+    }
+
+    /** Whether the table has the services of each identity that has not failed. Never waits for a login. */
+    boolean areAllIn(DialTable table) {
+        Set<String> served = table.identities().stream()
+                .filter(identity -> identity.catalog().problem().isEmpty())
+                .map(ServedIdentity::key)
+                .collect(Collectors.toSet());
+        return logins.entrySet().stream()
+                .allMatch(login -> login.getValue().isCompletedExceptionally() || served.contains(login.getKey()));
     }
 
     /** Closes the identity's connections and logs out. */

@@ -6,32 +6,71 @@ import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** An engine with its actor system and its identities. A command attaches its front ends to it. */
-record RunningTunnel(ActorSystem<Void> system, Engine engine, Logins logins, Optional<IdentityDirectory> directory) {
+record RunningTunnel(
+        ActorSystem<Void> system,
+        Engine engine,
+        Logins logins,
+        Optional<IdentityDirectory> directory,
+        Supplier<CompletionStage<?>> closeFrontEnd) {
+    /** The controllers of one identity in a directory must not hold up the others for longer. */
+    private static final Duration DIRECTORY_WAIT = Duration.ofSeconds(10);
+
+    /** What brings the engine its clients. */
+    interface FrontEnd {
+        /** Returns what closes it. That is called after the logouts. */
+        Supplier<CompletionStage<?>> start(ActorSystem<?> system, Engine engine);
+    }
+
     /** @throws CommandFailure when one of the files is unusable, or a controller rejects its identity */
     static RunningTunnel start(
-            EngineSettings settings, List<Path> files, Optional<Path> directory, CredentialOptions proof) {
+            EngineSettings settings,
+            List<Path> files,
+            Optional<Path> directory,
+            CredentialOptions proof,
+            FrontEnd frontEnd) {
         ActorSystem<Void> system = Applications.newSystem();
         Engine engine = Engine.start(system, settings);
         Logins logins = new Logins(system, engine, proof, directory.isPresent() || files.size() > 1);
+        Supplier<CompletionStage<?>> close = () -> CompletableFuture.completedStage(Done.done());
         try {
+            close = frontEnd.start(system, engine);
             List<CompletionStage<?>> named = new ArrayList<>();
             files.forEach(file -> named.add(logins.add(file)));
             RunningTunnel tunnel = new RunningTunnel(
-                    system, engine, logins, directory.map(path -> new IdentityDirectory(path, logins)));
+                    system, engine, logins, directory.map(path -> new IdentityDirectory(path, logins)), close);
             named.forEach(Foreground::await);
             return tunnel;
         } catch (RuntimeException e) {
+            Foreground.hasStopped(close.get());
             system.terminate();
             throw e;
         }
+    }
+
+    /** Completes when the engine has the services of each identity that has not failed. */
+    CompletionStage<Done> served() {
+        CompletableFuture<Done> served = new CompletableFuture<>();
+        Runnable unsubscribe = engine.dials().subscribe(table -> {
+            if (logins.areAllIn(table)) {
+                served.complete(Done.done());
+            }
+        });
+        if (directory.isPresent()) {
+            served.completeOnTimeout(Done.done(), DIRECTORY_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        return served.whenComplete((done, failure) -> unsubscribe.run());
     }
 
     /** Blocks until SIGTERM or SIGINT. Returns the exit code. */
@@ -41,7 +80,7 @@ record RunningTunnel(ActorSystem<Void> system, Engine engine, Logins logins, Opt
 
     CompletionStage<Done> stop() {
         directory.ifPresent(IdentityDirectory::close);
-        return logins.close().thenCompose(done -> {
+        return logins.close().thenCompose(done -> closeFrontEnd.get()).thenCompose(done -> {
             system.terminate();
             return system.getWhenTerminated();
         });

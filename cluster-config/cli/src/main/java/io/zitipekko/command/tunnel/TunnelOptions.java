@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +73,11 @@ final class TunnelOptions {
 
     /** Starts the engine, and returns when the identities of {@code -i} are logged in. */
     RunningTunnel start(EngineSettings settings) {
+        return start(settings, (system, engine) -> () -> CompletableFuture.completedStage(Done.done()));
+    }
+
+    /** As above, with a front end that starts before the first login. */
+    RunningTunnel start(EngineSettings settings, RunningTunnel.FrontEnd frontEnd) {
         if (files.isEmpty() && directory == null) {
             throw new CommandFailure("no identity: add -i FILE or --identity-dir DIR");
         }
@@ -78,7 +85,7 @@ final class TunnelOptions {
             throw new CommandFailure("--identity-dir " + directory + " is not a directory");
         }
         warnOfIgnored();
-        return RunningTunnel.start(settings, files, Optional.ofNullable(directory), credentials);
+        return RunningTunnel.start(settings, files, Optional.ofNullable(directory), credentials, frontEnd);
     }
 
     private void warnOfIgnored() {

@@ -41,6 +41,10 @@ public record WantedNames(Set<String> plain, Set<String> domains, Set<String> ex
         return new WantedNames(plain, domains, real);
     }
 
+    public boolean isEmpty() {
+        return plain.isEmpty() && domains.isEmpty();
+    }
+
     boolean covers(String name) {
         return plain.contains(name) || domainOf(name).isPresent();
     }

@@ -3,11 +3,15 @@ package io.zitipekko.actors.tunneler.host;
 import io.zitipekko.actors.tunneler.circuit.OpenCircuits;
 import io.zitipekko.actors.tunneler.config.AppData;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
+import io.zitipekko.actors.tunneler.dns.NameServerSettings;
+import io.zitipekko.actors.tunneler.dns.ResolverHost;
+import io.zitipekko.actors.tunneler.dns.Upstreams;
 import io.zitipekko.actors.tunneler.host.WantedTerminators.Wanted;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.IncomingDial;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.Service;
+import io.zitipekko.actors.tunneler.resolver.MachineNameServers;
 import io.zitipekko.actors.tunneler.status.Counts;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
@@ -32,6 +36,7 @@ public final class ServerDialer {
     private final HostSettings settings;
     private final OpenCircuits circuits;
     private final Counts counts;
+    private final Upstreams upstreams;
 
     private record Server(
             TransportAddress address, Flow<ByteString, ByteString, CompletionStage<TcpConnection>> flow) {}
@@ -42,6 +47,8 @@ public final class ServerDialer {
         this.settings = settings;
         this.circuits = circuits;
         this.counts = counts;
+        NameServerSettings dns = settings.nameServer();
+        this.upstreams = new Upstreams(system, MachineNameServers.orThoseOf(dns), dns.mode(), dns.addresses());
     }
 
     void serve(Overlay identity, Wanted terminator, IncomingDial dial) {
@@ -68,12 +75,10 @@ public final class ServerDialer {
 
     private Server server(HostTerminator config, IncomingDial dial) {
         AppData client = config.client(dial.appData());
-        if (client.looksUpNames() && settings.resolver().isPresent()) {
+        if (client.looksUpNames()) {
             return new Server(
                     RESOLVER,
-                    settings.resolver()
-                            .get()
-                            .apply(config.target()::allows)
+                    ResolverHost.flow(config.target()::allows, upstreams)
                             .mapMaterializedValue(
                                     any -> CompletableFuture.completedFuture(new TcpConnection(NOWHERE, NOWHERE))));
         }

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.resolver;
 
+import io.zitipekko.actors.tunneler.dns.NameServerSettings;
 import io.zitipekko.actors.tunneler.dns.Upstream;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -26,6 +27,11 @@ public final class MachineNameServers implements Supplier<List<Upstream>> {
     MachineNameServers(Machine machine, InstantSource clock) {
         this.machine = machine;
         this.clock = clock;
+    }
+
+    /** The upstreams that the settings name, or else this machine's. */
+    public static Supplier<List<Upstream>> orThoseOf(NameServerSettings settings) {
+        return settings.upstreams().isEmpty() ? new MachineNameServers() : settings::upstreams;
     }
 
     @Override

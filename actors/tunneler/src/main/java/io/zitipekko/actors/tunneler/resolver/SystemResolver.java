@@ -16,12 +16,15 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,6 +97,11 @@ public final class SystemResolver implements AutoCloseable {
             new ThreadPoolExecutor.DiscardPolicy());
     private final Backoff retries = new Backoff(Backoff.Policy.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1)));
     private final LogOnce warnings = new LogOnce();
+    private final CompletableFuture<Done> checked = new CompletableFuture<>();
+
+    /** Whether it still waits for the first name. */
+    private volatile boolean idle;
+
     private volatile WantedNames names = WantedNames.NONE;
     private volatile Status status = new Status(Optional.empty(), Check.PENDING, List.of());
 
@@ -114,13 +122,18 @@ public final class SystemResolver implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Returns at once. What goes wrong is logged, shown in the {@link #status}, and tried again. */
+    /**
+     * Returns at once. It removes what an earlier tunneler has left, and registers when it gets its first name. What goes
+     * wrong is logged, shown in the {@link #status}, and tried again.
+     */
     public static SystemResolver start(Settings settings) {
         SystemResolver resolver = new SystemResolver(
                 Machine.THIS,
                 settings,
                 () -> NameCheck.systemAnswers(settings.pool().own()),
                 InstantSource.system());
+        resolver.idle = true;
+        resolver.threads.execute(resolver::sweepIfIdle);
         resolver.repeat(resolver::keep, 1_000);
         resolver.repeat(resolver::check, 250);
         return resolver;
@@ -129,11 +142,19 @@ public final class SystemResolver implements AutoCloseable {
     /** Call it after {@code AddressPool.want}, so that flushed caches fill with the new answers. Returns at once. */
     public void update(WantedNames wanted) {
         names = wanted;
+        if (!wanted.isEmpty()) {
+            idle = false;
+        }
         threads.execute(this::keep);
     }
 
     public Status status() {
         return status;
+    }
+
+    /** Completes after the first check, whatever its result. */
+    public CompletionStage<Done> checked() {
+        return checked.minimalCompletionStage();
     }
 
     /** Restores the system's resolver. Blocks. Call it before the name server stops. */
@@ -157,7 +178,7 @@ public final class SystemResolver implements AutoCloseable {
     }
 
     synchronized void keep() {
-        if (closed) {
+        if (closed || idle) {
             return;
         }
         if (registration != null) {
@@ -188,8 +209,13 @@ public final class SystemResolver implements AutoCloseable {
         nextCheck = Instant.MIN;
     }
 
-    private void register() {
-        failures.clear();
+    private synchronized void sweepIfIdle() {
+        if (idle) {
+            sweep();
+        }
+    }
+
+    private void sweep() {
         try {
             if (!settings.methods().isEmpty()) {
                 EditedFile.sweep(machine);
@@ -198,6 +224,11 @@ public final class SystemResolver implements AutoCloseable {
         } catch (IOException e) {
             warnings.log(LOG::warn, "cannot remove the name server of an earlier tunneler: " + Explanation.of(e));
         }
+    }
+
+    private void register() {
+        failures.clear();
+        sweep();
         for (Method next : settings.methods()) {
             try {
                 Registration opened = open(next);
@@ -286,6 +317,7 @@ public final class SystemResolver implements AutoCloseable {
             advice.forEach(LOG::warn);
             status = next;
         }
+        checked.complete(Done.done());
     }
 
     /** For a user who may change neither the resolver nor its file. */

@@ -76,6 +76,8 @@ final class RoutingPlan {
     static List<String> collisions(Subnet pool, String routes) {
         return routes.lines()
                 .filter(line -> TABLES.stream().noneMatch(table -> line.contains(" table " + table + " ")))
+                // The interface that we make for systemd-resolved has the pool's first address.
+                .filter(line -> !line.contains(" dev ziti-dns "))
                 .filter(line -> collides(pool, line.replaceFirst("^[a-z]+ (?=[0-9a-f:]+[.:])", "")))
                 .map(String::strip)
                 .toList();

@@ -24,15 +24,25 @@ import org.apache.pekko.actor.typed.Props;
  * Thread-safe.
  */
 public final class Tproxy {
+    /**
+     * How the last attempt to apply the rules has ended.
+     *
+     * @param collisions the routes of this machine that collide with the pool
+     * @param problem empty after a success
+     */
+    public record Outcome(List<String> collisions, String problem) {}
+
     private final TransparentListeners listeners;
     private final ActorRef<RuleKeeper.Command> keeper;
     private final CompletableFuture<Done> keeperStopped = new CompletableFuture<>();
     private final CompletionStage<Done> ended;
 
+    private volatile Outcome outcome = new Outcome(List.of(), "");
+
     private Tproxy(ActorSystem<?> system, TransparentListeners listeners, Kernel kernel) {
         this.listeners = listeners;
         this.keeper = system.systemActorOf(
-                RuleKeeper.create(kernel, blocking(system), () -> keeperStopped.complete(Done.done())),
+                RuleKeeper.create(observed(kernel), blocking(system), () -> keeperStopped.complete(Done.done())),
                 "ziti-tproxy-" + UUID.randomUUID(),
                 Props.empty());
         // The system's own threads may be gone by then.
@@ -45,6 +55,26 @@ public final class Tproxy {
                 },
                 ownThread);
         var unused = listeners.ended().whenComplete((done, failure) -> keeper.tell(RuleKeeper.Stop.INSTANCE));
+    }
+
+    private Kernel observed(Kernel kernel) {
+        return new Kernel() {
+            @Override
+            public List<String> converge(Wanted wanted) throws IOException {
+                try {
+                    outcome = new Outcome(kernel.converge(wanted), "");
+                    return outcome.collisions();
+                } catch (IOException e) {
+                    outcome = new Outcome(outcome.collisions(), String.valueOf(e.getMessage()));
+                    throw e;
+                }
+            }
+
+            @Override
+            public void close() {
+                kernel.close();
+            }
+        };
     }
 
     /**
@@ -114,6 +144,10 @@ public final class Tproxy {
             applied.completeExceptionally(new IOException("interception has stopped"));
         }
         return applied;
+    }
+
+    public Outcome outcome() {
+        return outcome;
     }
 
     /** False on a machine without IPv6, where entries for IPv6 are ignored. */

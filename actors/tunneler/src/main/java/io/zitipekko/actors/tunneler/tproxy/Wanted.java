@@ -26,17 +26,20 @@ public record Wanted(
         exempt = Set.copyOf(exempt);
         lanInterfaces = List.copyOf(lanInterfaces);
         hostSources = List.copyOf(hostSources);
-        for (String name : lanInterfaces) {
-            // The name becomes part of a rule.
-            if (!name.matches("[A-Za-z0-9_.@+-]{1,15}") || name.equals("lo")) {
-                throw new IllegalArgumentException("lanIf: '" + name + "' (expected: a LAN interface, such as eth1)");
-            }
-        }
+        lanInterfaces.forEach(Wanted::lanInterface);
         for (InetSocketAddress address : exempt) {
             if (address.isUnresolved()) {
                 throw new IllegalArgumentException("exempt address: " + address + " (expected: an IP address)");
             }
         }
+    }
+
+    /** Returns the name if it can be part of a rule. */
+    public static String lanInterface(String name) {
+        if (!name.matches("[A-Za-z0-9_.@+-]{1,15}") || name.equals("lo")) {
+            throw new IllegalArgumentException("'" + name + "' (expected: a LAN interface, such as eth1)");
+        }
+        return name;
     }
 
     /** What an entry intercepts. */

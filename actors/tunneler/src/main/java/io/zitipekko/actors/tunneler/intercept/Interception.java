@@ -1,0 +1,245 @@
+package io.zitipekko.actors.tunneler.intercept;
+
+import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.dns.AddressPool;
+import io.zitipekko.actors.tunneler.dns.NameListener;
+import io.zitipekko.actors.tunneler.dns.NameServer;
+import io.zitipekko.actors.tunneler.dns.NameServerSettings;
+import io.zitipekko.actors.tunneler.dns.OverlayQueries;
+import io.zitipekko.actors.tunneler.dns.PoolRange;
+import io.zitipekko.actors.tunneler.dns.RealAddresses;
+import io.zitipekko.actors.tunneler.dns.Upstream;
+import io.zitipekko.actors.tunneler.dns.Upstreams;
+import io.zitipekko.actors.tunneler.dns.WantedNames;
+import io.zitipekko.actors.tunneler.resolver.MachineNameServers;
+import io.zitipekko.actors.tunneler.resolver.SystemResolver;
+import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
+import io.zitipekko.actors.tunneler.tproxy.Tproxy;
+import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.dial.TcpDialer;
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives all programs of this machine the services of an engine, by name and by address. The system's resolver and the
+ * pool are left alone until a service has a name. Thread-safe.
+ *
+ * <pre>
+ *   engine --&gt; ServiceFollower --+--&gt; pool --&gt; name server &lt;-- system's resolver
+ *     ^                          +--&gt; rules
+ *     +---- InterceptedClients &lt;------ listeners
+ * </pre>
+ */
+public final class Interception {
+    private static final Logger LOG = LoggerFactory.getLogger(Interception.class);
+    private static final Duration LONGEST_STEP = Duration.ofSeconds(3);
+
+    private final InterceptionSettings settings;
+    private final AddressPool pool;
+    private final Upstreams upstreams;
+    private final OverlayQueries overlayQueries;
+    private final InterceptedClients clients;
+    private final Tproxy tproxy;
+    private final NameListener listener;
+    private final SystemResolver resolver;
+    private final ActorRef<ServiceFollower.Command> follower;
+    private final Runnable unsubscribe;
+    private final AtomicBoolean closing = new AtomicBoolean();
+    private final CompletableFuture<Done> closed = new CompletableFuture<>();
+
+    private volatile WantedNames names = WantedNames.NONE;
+    private volatile List<InetSocketAddress> diverted = List.of();
+
+    private Interception(ActorSystem<?> system, Engine engine, InterceptionSettings settings) throws IOException {
+        this.settings = settings;
+        NameServerSettings dns = settings.nameServer();
+        Supplier<List<Upstream>> servers = MachineNameServers.orThoseOf(dns);
+        pool = new AddressPool(settings.pool(), settings.ipv6Pool(), settings.addressFile(), InstantSource.system());
+        upstreams = new Upstreams(system, servers, dns.mode(), dns.addresses());
+        overlayQueries = InterceptedClients.overlayQueries(system, engine.dials());
+        NameServer server = new NameServer(pool, upstreams, overlayQueries, dns.unanswerable());
+        clients = new InterceptedClients(
+                system,
+                engine.dials(),
+                engine.dials()::intercepted,
+                pool,
+                server,
+                destination -> diverted.contains(destination),
+                settings.udpIdle());
+        tproxy = await(Tproxy.start(system, clients.sinks()));
+        try {
+            listener = await(NameListener.open(system, server, dns.addresses()));
+        } catch (IOException e) {
+            awaitBriefly(tproxy.close());
+            throw new IOException(
+                    e.getMessage() + ". Port 53 needs CAP_NET_BIND_SERVICE. If it is taken, choose another with the"
+                            + " option 'resolver', such as udp://127.0.0.153:5353",
+                    e);
+        }
+        settings.addressFile().ifPresent(Interception::createFolderOf);
+        TcpDialer dialer = TcpDialer.get(system);
+        dialer.correctLookUps(new RealAddresses(pool, upstreams)::behind);
+        resolver = SystemResolver.start(new SystemResolver.Settings(
+                reachable(dns.addresses().get(0)),
+                settings.pool(),
+                settings.registration().methods,
+                settings.registration() == InterceptionSettings.Registration.EXCLUSIVE,
+                Optional.of(this::divert)));
+        follower = system.systemActorOf(
+                ServiceFollower.create(new ServiceFollower.Parts(
+                        engine, settings, dialer::addresses, servers, () -> diverted, this::want, tproxy::apply)),
+                "ziti-interception-" + UUID.randomUUID(),
+                DispatcherSelector.blocking());
+        unsubscribe = engine.dials().subscribe(table -> follower.tell(ServiceFollower.Signal.REVIEW));
+    }
+
+    /**
+     * Blocks until it listens. It then follows the engine, whose settings must come from {@link
+     * InterceptionSettings#applyTo}, until it is closed or the system ends.
+     *
+     * @throws InterceptionUnavailableException if this machine or process lacks something
+     * @throws IOException if the name server cannot listen
+     */
+    public static Interception start(ActorSystem<?> system, Engine engine, InterceptionSettings settings)
+            throws IOException {
+        Interception interception = new Interception(system, engine, settings);
+        var unused = interception.tproxy.ended().whenComplete((done, failure) -> {
+            if (failure != null && !interception.closing.get()) {
+                LOG.error("interception has stopped: {}", Explanation.of(failure));
+            }
+            interception.close();
+        });
+        return interception;
+    }
+
+    /** Completes when the engine's present services are intercepted, and the system's resolver has been checked. */
+    public CompletionStage<Done> ready() {
+        return confirm()
+                .thenCompose(done -> names.isEmpty() ? CompletableFuture.completedStage(done) : resolver.checked());
+    }
+
+    /** Completes when all is undone: after {@link #close}, or after a failure, which is logged. */
+    public CompletionStage<Done> ended() {
+        return closed.minimalCompletionStage();
+    }
+
+    public InterceptionStatus status() {
+        Map<String, List<String>> addresses = new TreeMap<>();
+        for (String name : names.plain()) {
+            addresses.put(
+                    name, pool.addresses(name).stream().map(AddressText::of).toList());
+        }
+        return new InterceptionStatus(
+                settings.nameServer().addresses().stream().map(AddressText::of).toList(),
+                Stream.concat(Stream.of(settings.pool()), settings.ipv6Pool().stream())
+                        .map(PoolRange::toString)
+                        .toList(),
+                addresses,
+                resolver.status(),
+                tproxy.outcome().collisions(),
+                tproxy.outcome().problem(),
+                new InterceptionStatus.Counters(
+                        pool.size(),
+                        pool.refused(),
+                        upstreams.refused() + overlayQueries.refused(),
+                        tproxy.droppedDatagrams()));
+    }
+
+    /** Restores the resolver and removes the rules. Log the identities out first, so that programs see their connections end. */
+    public CompletionStage<Done> close() {
+        if (closing.compareAndSet(false, true)) {
+            // The steps block, and the system's threads may be gone.
+            new Thread(this::undo, "ziti-interception-close").start();
+        }
+        return ended();
+    }
+
+    private void undo() {
+        try {
+            unsubscribe.run();
+            follower.tell(ServiceFollower.Signal.STOP);
+            resolver.close();
+            clients.close();
+            pool.close();
+        } finally {
+            var unused = listener.close();
+            awaitBriefly(tproxy.close());
+            closed.complete(Done.done());
+        }
+    }
+
+    private void want(WantedNames wanted) {
+        names = wanted;
+        pool.want(wanted);
+        resolver.update(wanted);
+    }
+
+    /** Waits for the rules, because the check of the resolver comes next. */
+    private void divert(List<InetSocketAddress> servers) {
+        if (!closing.get()) {
+            diverted = servers;
+            awaitBriefly(confirm());
+        }
+    }
+
+    private CompletionStage<Done> confirm() {
+        CompletableFuture<Done> inForce = new CompletableFuture<>();
+        follower.tell(new ServiceFollower.Confirm(inForce));
+        return inForce;
+    }
+
+    private static InetSocketAddress reachable(InetSocketAddress listener) {
+        return listener.getAddress().isAnyLocalAddress()
+                ? new InetSocketAddress(InetAddress.getLoopbackAddress(), listener.getPort())
+                : listener;
+    }
+
+    private static void createFolderOf(Path file) {
+        try {
+            Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+        } catch (IOException e) {
+            LOG.warn("cannot create the folder of {}: {}", file, Explanation.of(e));
+        }
+    }
+
+    private static <T> T await(CompletionStage<T> step) throws IOException {
+        try {
+            return step.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw Cause.of(e) instanceof IOException cause ? cause : new IOException(Explanation.of(e), e);
+        }
+    }
+
+    /** A step that fails has logged why. */
+    private static void awaitBriefly(CompletionStage<?> step) {
+        step.handle((result, failure) -> Done.done())
+                .toCompletableFuture()
+                .completeOnTimeout(Done.done(), LONGEST_STEP.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+}

@@ -1,0 +1,32 @@
+package io.zitipekko.actors.tunneler.intercept;
+
+import io.zitipekko.actors.tunneler.resolver.SystemResolver;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An {@link Interception} at one moment.
+ *
+ * @param nameServers where our name server listens
+ * @param pools the IPv4 pool, then the IPv6 pool if any
+ * @param addresses the addresses of each service's name. Names under wildcards are not listed
+ * @param resolver its check is pending for as long as no service has a name
+ * @param collisions the routes of this machine that share addresses with a pool
+ * @param problem why the rules are out of date; empty if they are not
+ */
+public record InterceptionStatus(
+        List<String> nameServers,
+        List<String> pools,
+        Map<String, List<String>> addresses,
+        SystemResolver.Status resolver,
+        List<String> collisions,
+        String problem,
+        Counters counters) {
+    /**
+     * @param names those that have an address
+     * @param refusedNames how often a name got no address because of a limit
+     * @param refusedQueries DNS queries that were refused because too many were waiting
+     * @param droppedDatagrams those that the kernel has dropped before the engine saw them
+     */
+    public record Counters(long names, long refusedNames, long refusedQueries, long droppedDatagrams) {}
+}

@@ -1,0 +1,114 @@
+package io.zitipekko.command.tunnel;
+
+import io.zitipekko.actors.tunneler.dns.PoolRange;
+import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
+import io.zitipekko.actors.tunneler.port.PortSettings;
+import io.zitipekko.command.CommandFailure;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of commands that intercept. */
+public final class InterceptOptions {
+    private static final String ADDRESS_FILE = "tunnel-addresses";
+
+    @Option(
+            names = {"-r", "--resolver"},
+            paramLabel = "URL",
+            description = "Address for the name server to listen on. May be repeated (default: udp://127.0.0.153:53).")
+    List<String> resolvers = List.of();
+
+    @Option(
+            names = {"-d", "--dnsSvcIpRange"},
+            paramLabel = "CIDR",
+            description = "Network from which names get their addresses. Repeat it to add one for IPv6 (default: "
+                    + PoolRange.DEFAULT + ").")
+    List<String> pools = List.of();
+
+    @Option(
+            names = "--dnsUpstream",
+            paramLabel = "URL",
+            description = "Name server for all other names, such as udp://10.0.0.2:53. May be repeated (default:"
+                    + " those of this machine).")
+    List<String> upstreams = List.of();
+
+    @Option(
+            names = "--dnsUpstreamMode",
+            paramLabel = "MODE",
+            description = "parallel, serial, failover or random (default: parallel with --dnsUpstream, else serial).")
+    String upstreamMode = "";
+
+    @Option(
+            names = "--dnsUnanswerable",
+            paramLabel = "REPLY",
+            description = "Reply when no upstream answers: refused, servfail or timeout (default: refused).")
+    String unanswerable = "";
+
+    @Option(
+            names = "--systemResolver",
+            paramLabel = "MODE",
+            description = "How the system is made to ask the name server: auto, exclusive (as the only one in"
+                    + " resolv.conf), intercept or none (default: auto).")
+    String systemResolver = "";
+
+    @Option(
+            names = "--lanIf",
+            paramLabel = "INTERFACE",
+            description = "Also intercept what arrives on this interface, as the gateway of a LAN. May be repeated.")
+    List<String> lanInterfaces = List.of();
+
+    @Option(
+            names = "--udpIdleTimeout",
+            paramLabel = "SECONDS",
+            description = "Idle timeout of UDP flows (default: ${DEFAULT-VALUE}).")
+    int udpIdleSeconds = (int) PortSettings.UDP_IDLE.toSeconds();
+
+    @Option(
+            names = "--state-dir",
+            paramLabel = "DIR",
+            description = "Directory that keeps the names' addresses (default: $STATE_DIRECTORY, or"
+                    + " ~/.local/state/ziti-pekko).")
+    @Nullable
+    Path stateDirectory;
+
+    /** @throws CommandFailure for an invalid value */
+    public InterceptionSettings settings() {
+        if (udpIdleSeconds < 1 || udpIdleSeconds > Duration.ofDays(1).toSeconds()) {
+            throw new CommandFailure("--udpIdleTimeout: " + udpIdleSeconds + " (expected: 1 to 86400)");
+        }
+        Map<String, List<String>> values = Map.of(
+                "resolver", resolvers,
+                "dnsSvcIpRange", pools,
+                "dnsUpstream", upstreams,
+                "dnsUpstreamMode", List.of(upstreamMode),
+                "dnsUnanswerable", List.of(unanswerable),
+                "systemResolver", List.of(systemResolver),
+                "lanIf", lanInterfaces);
+        try {
+            return InterceptionSettings.parse(
+                    name -> values.getOrDefault(name, List.of()),
+                    Optional.of(stateDirectory(System.getenv()).resolve(ADDRESS_FILE)),
+                    Duration.ofSeconds(udpIdleSeconds));
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure("--" + e.getMessage(), e);
+        }
+    }
+
+    Path stateDirectory(Map<String, String> environment) {
+        if (stateDirectory != null) {
+            return stateDirectory;
+        }
+        // systemd lists a unit's directories with colons between them.
+        String ofUnit = environment.getOrDefault("STATE_DIRECTORY", "").split(":", 2)[0];
+        String ofUser = environment.getOrDefault("XDG_STATE_HOME", "");
+        if (!ofUnit.isEmpty()) {
+            return Path.of(ofUnit);
+        }
+        return (ofUser.isEmpty() ? Path.of(System.getProperty("user.home"), ".local", "state") : Path.of(ofUser))
+                .resolve("ziti-pekko");
+    }
+}
