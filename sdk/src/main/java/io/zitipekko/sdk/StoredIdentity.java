@@ -1,5 +1,6 @@
 package io.zitipekko.sdk;
 
+import io.zitipekko.transport.identity.pem.PinnedFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -87,6 +88,7 @@ final class StoredIdentity implements RenewedCertificates {
 
     @Override
     public void check(boolean withKey) throws IOException {
+        requireFree();
         ObjectNode root = IdentityJson.read(file);
         Set<Path> replaced = new LinkedHashSet<>();
         replaced.add(named(value(root, "cert")).orElse(file));
@@ -100,9 +102,16 @@ final class StoredIdentity implements RenewedCertificates {
 
     @Override
     public synchronized void keep(Renewed renewed) throws IOException {
+        requireFree();
         deleteWaiting();
         kept = changes(renewed);
         putBeside();
+    }
+
+    private void requireFree() throws IOException {
+        for (Path each : files()) {
+            PinnedFile.requireFree(each);
+        }
     }
 
     /** Puts the texts of this object beside the files, unless they are there. */
@@ -231,6 +240,8 @@ final class StoredIdentity implements RenewedCertificates {
      */
     private void replace(String before, String after) throws IOException {
         Path real = file.toRealPath();
+        // The new file has the key too.
+        PinnedFile.requireFree(real);
         Path fresh = Files.createTempFile(real.getParent(), ".part", "");
         try {
             WholeFile.keepAcl(real, fresh);
@@ -251,6 +262,7 @@ final class StoredIdentity implements RenewedCertificates {
                     || !SavedText.read(file, IdentityJson.MAX_BYTES).equals(before)) {
                 throw new IOException("another process is changing the file");
             }
+            PinnedFile.requireFree(real);
             WholeFile.move(fresh, real);
         } finally {
             WholeFile.discard(fresh);

@@ -1,7 +1,12 @@
 package io.zitipekko.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.transport.identity.pem.PinnedFile;
+import java.io.Closeable;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.sdk.session.RenewedCertificates.Renewed;
@@ -72,6 +77,23 @@ class StoredIdentityTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-r-----");
         assertThat(stored.waiting()).isEmpty();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void nothingIsRenewedWhileASandboxHidesOneOfTheFiles() throws IOException {
+        Path key = Files.writeString(folder.resolve("job.key"), "the key");
+        var identity = JSON.createObjectNode();
+        identity.putObject("id").put("key", key.toString()).put("cert", "pem:" + oldRoot);
+        StoredIdentity stored = new StoredIdentity(Files.writeString(folder.resolve("job.json"), identity.toString()));
+
+        Closeable pin = PinnedFile.pin(key);
+        try (pin) {
+            assertThatThrownBy(() -> stored.check(true)).hasMessageContaining("ziti-pekko exec");
+            assertThatThrownBy(() -> stored.keep(new Renewed(newRoot, Optional.empty(), "")))
+                    .hasMessageContaining("ziti-pekko exec");
+        }
+        stored.check(true);
     }
 
     @Test

@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * Takes all capabilities from the calling thread and its future children, and closes by seccomp the ways out that
- * namespaces leave open: Unix sockets with a path, sockets to a hypervisor, and typing into the user's terminal.
+ * namespaces leave open: Unix sockets with a path, sockets to a hypervisor, the kernel's keyrings, and typing into the
+ * user's terminal. Where {@link Landlock} guards Unix sockets, the command may have its own.
  */
 final class Confinement {
     private static final int PR_SET_DUMPABLE = 4;
@@ -46,6 +47,8 @@ final class Confinement {
     private static final int SOCKETPAIR = X86 ? 53 : 199;
     private static final int IOCTL = X86 ? 16 : 29;
     private static final int IO_URING_SETUP = 425;
+    /** The calls request_key and keyctl follow it. */
+    private static final int ADD_KEY = X86 ? 248 : 217;
     private static final int AF_NETLINK = 16;
     private static final int SOCK_SEQPACKET = 5;
     private static final int TIOCSTI = 0x5412;
@@ -53,13 +56,14 @@ final class Confinement {
 
     private Confinement() {}
 
-    static void enter() {
+    /** @param outside the address of a Unix socket that the command must not reach */
+    static void enter(byte[] outside) {
         // The other threads keep their capabilities, so the command must not be able to debug this process.
         prctl(PR_SET_DUMPABLE, 0, 0, 0, 0);
         prctl(PR_SET_SECUREBITS, SECBIT_NOROOT_AND_LOCKED, 0, 0, 0);
         prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
         SystemCalls.capset(new int[] {CAPABILITY_VERSION_3, 0}, new int[6]);
-        long[] filter = filter().stream().mapToLong(Long::longValue).toArray();
+        long[] filter = filter(Landlock.enter(outside)).stream().mapToLong(Long::longValue).toArray();
         try (Memory program = new Memory(16 + 8L * filter.length)) {
             long at = Pointer.nativeValue(program);
             program.write(0, new long[] {filter.length, at + 16}, 0, 2);
@@ -68,7 +72,7 @@ final class Confinement {
         }
     }
 
-    private static List<Long> filter() {
+    private static List<Long> filter(boolean unixSockets) {
         // Other ABIs number their calls differently, and io_uring opens sockets without a call.
         List<Long> filter = new ArrayList<>(List.of(
                 step(LOAD, ARCHITECTURE),
@@ -78,9 +82,18 @@ final class Confinement {
                 jump(IF_AT_LEAST, X32_CALLS, 1, 0),
                 jump(IF_EQUAL, IO_URING_SETUP, 0, 1),
                 step(RETURN, NOT_IMPLEMENTED)));
-        filter.addAll(decide(SOCKET, FIRST_ARGUMENT, -1, ALLOW, LibC.AF_INET, LibC.AF_INET6, AF_NETLINK));
-        // One of a pair of datagram sockets could still send to any path.
-        filter.addAll(decide(SOCKETPAIR, SECOND_ARGUMENT, 0xf, ALLOW, LibC.SOCK_STREAM, SOCK_SEQPACKET));
+        // Keyrings hold the user's tickets, and request_key starts programs outside, such as one for DNS look-ups.
+        filter.addAll(List.of(
+                jump(IF_AT_LEAST, ADD_KEY, 0, 2), jump(IF_AT_LEAST, ADD_KEY + 3, 1, 0), step(RETURN, NOT_IMPLEMENTED)));
+        if (unixSockets) {
+            filter.addAll(
+                    decide(SOCKET, FIRST_ARGUMENT, -1, ALLOW, LibC.AF_INET, LibC.AF_INET6, AF_NETLINK, LibC.AF_UNIX));
+            filter.addAll(decide(SOCKETPAIR, FIRST_ARGUMENT, -1, ALLOW, LibC.AF_UNIX));
+        } else {
+            filter.addAll(decide(SOCKET, FIRST_ARGUMENT, -1, ALLOW, LibC.AF_INET, LibC.AF_INET6, AF_NETLINK));
+            // One of a pair of datagram sockets could still send to any path.
+            filter.addAll(decide(SOCKETPAIR, SECOND_ARGUMENT, 0xf, ALLOW, LibC.SOCK_STREAM, SOCK_SEQPACKET));
+        }
         filter.addAll(decide(IOCTL, SECOND_ARGUMENT, -1, DENY, TIOCSTI, TIOCLINUX));
         filter.add(step(RETURN, ALLOW));
         return filter;

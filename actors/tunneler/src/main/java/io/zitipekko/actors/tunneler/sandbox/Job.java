@@ -8,8 +8,8 @@ import java.util.Set;
  * What a {@link Sandbox} runs.
  *
  * @param command the program and its arguments
- * @param hiddenPaths existing files and folders, which appear empty. A hidden file becomes visible when a process outside
- *     replaces it by a rename, so hide its folder, or do not renew it while the command runs
+ * @param hiddenPaths existing files and folders, which appear empty. A rename from outside would uncover a hidden file, so the
+ *     SDK neither renews nor updates it while the command runs. Other programs must leave it alone too
  * @param hiddenVariables environment variables that the command does not get
  */
 public record Job(List<String> command, List<Path> hiddenPaths, Set<String> hiddenVariables) {

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * environment and standard streams. All its TCP and UDP traffic arrives at the sinks, which must refuse what belongs to
  * no service. Only its loopback addresses are its own. It and all its children end with this process.
  *
- * <p>It cannot open Unix sockets, except connected pairs, and sees no other process. It can read and write all files
+ * <p>It reaches no Unix socket of another program, and sees no other process. It can read and write all files
  * that the user can, except the hidden ones. With a terminal, it shares this process's process group.
  */
 public final class Sandbox implements AutoCloseable {

@@ -2,6 +2,9 @@ package io.zitipekko.actors.tunneler.sandbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.zitipekko.transport.identity.pem.PinnedFile;
+import java.io.Closeable;
+import java.util.ArrayList;
 import com.sun.jna.LastErrorException;
 import io.zitipekko.actors.tunneler.tproxy.IpFamily;
 import io.zitipekko.actors.tunneler.tproxy.Program;
@@ -49,6 +52,9 @@ final class SandboxInit {
     private static final int WNOWAIT = 0x1000000;
     private static final int SI_PID = 4;
 
+    /** They must stay reachable, or the JVM would close them. */
+    private static final List<Closeable> PINS = new ArrayList<>();
+
     private SandboxInit() {}
 
     /** The folder to meet in, whether the tunneler is dual-stack, whether it has a terminal, hidden paths, --, the command. */
@@ -67,7 +73,7 @@ final class SandboxInit {
             failure = FAILED;
             mount(folder, arguments.subList(3, separator));
             resetSignals(Boolean.parseBoolean(args[2]));
-            Confinement.enter();
+            Confinement.enter(address);
             message.pass(tunneler, new byte[] {READY}, sockets);
             for (int socket : sockets) {
                 LibC.close(socket);
@@ -139,7 +145,18 @@ final class SandboxInit {
             cover("/etc/resolv.conf", folder.resolve(RESOLVER_FILE).toString());
         }
         for (String path : hidden) {
+            pin(Path.of(path));
             cover(path, "/dev/null");
+        }
+    }
+
+    private static void pin(Path file) throws IOException {
+        try {
+            if (Files.isRegularFile(file) && Files.isReadable(file)) {
+                PINS.add(PinnedFile.pin(file));
+            }
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be hidden: " + e.getMessage(), e);
         }
     }
 

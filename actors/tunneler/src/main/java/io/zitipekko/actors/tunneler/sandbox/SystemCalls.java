@@ -26,6 +26,11 @@ final class SystemCalls {
 
     static native long signal(int signal, long handler);
 
+    static native int open(String path, int flags) throws LastErrorException;
+
+    /** For calls that the C library lacks. Negative after a failure. */
+    static native long syscall(long number, long first, long second, long third, long fourth);
+
     static native int kill(int pid, int signal);
 
     static native int waitid(int type, int id, int[] info, int options);

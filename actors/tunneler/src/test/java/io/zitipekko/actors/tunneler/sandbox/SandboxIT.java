@@ -1,7 +1,13 @@
 package io.zitipekko.actors.tunneler.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.jna.Platform;
+import io.zitipekko.transport.identity.pem.PinnedFile;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestMethodOrder;
 import io.zitipekko.actors.tunneler.namespace.Host;
 import io.zitipekko.actors.tunneler.namespace.Lab;
 import io.zitipekko.actors.tunneler.namespace.Running;
@@ -18,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SandboxIT {
     @TempDir
     static Path folder;
@@ -28,14 +35,15 @@ final class SandboxIT {
 
     @BeforeAll
     static void start() throws Exception {
-        lab = Lab.open("curl", "dig", "iperf3");
+        lab = Lab.open("curl", "dig", "iperf3", "perl");
         host = lab.host();
         Lab.require(host.attempt("unshare -rpf --mount-proc true").exitCode() == 0, "user namespaces are off");
         host.run("echo 'nameserver 10.9.9.9' >/etc/resolv.conf");
         Files.writeString(folder.resolve("job.json"), "key");
         Files.writeString(Files.createDirectory(folder.resolve("keys")).resolve("job.key"), "key");
         shell = exec(
-                "while read -r line; do echo \"result: $(eval \"$line\" 2>&1 </dev/null | tr '\\n' ' ')\"; done",
+                "while read -r line && [ \"$line\" != last ]; do echo \"result: $(eval \"$line\" 2>&1 </dev/null | tr '\\n' ' ')\"; done;"
+                        + " trap 'exit 42' TERM; echo waiting; sleep 600 & wait",
                 folder + "/job.json",
                 folder + "/keys",
                 folder + "/keys/job.key");
@@ -98,6 +106,21 @@ final class SandboxIT {
     }
 
     @Test
+    void noDatagramReachesAUnixSocketOutside() {
+        String socket = "perl -MSocket -e 'socket S, AF_UNIX, SOCK_DGRAM, 0; $to = pack_sockaddr_un \"" + folder
+                + "/log.sock\"; ";
+        try (Running server = host.start(
+                "exec " + socket + "$| = 1; bind S, $to; print \"bound\\n\"; recv S, $_, 9, 0; print \"from $_\\n\"'")) {
+            server.awaitLine("bound");
+
+            inside(socket + "send S, \"inside\", 0, $to'");
+            host.run(socket + "send S, \"outside\", 0, $to'");
+
+            assertThat(server.awaitLine("from ")).isEqualTo("from outside");
+        }
+    }
+
+    @Test
     void hiddenPathsStayEmptyAndTheTunnelerIsInvisible() {
         assertThat(inside("cd " + folder + "; umount job.json keys 2>/dev/null; cat job.json; ls keys"))
                 .isEmpty();
@@ -108,13 +131,40 @@ final class SandboxIT {
     }
 
     @Test
-    void aSignalReachesTheCommandAndItsExitCodeComesBack() {
-        Running job = exec("trap 'exit 42' TERM; echo waiting; sleep 600 & wait");
-        job.awaitLine("waiting");
+    void theSdkMayNotReplaceAHiddenFile() {
+        assertThat(inside("echo started")).isEqualTo("started");
 
-        job.handle().destroy();
+        assertThatThrownBy(() -> PinnedFile.requireFree(folder.resolve("job.json")))
+                .hasMessageContaining("ziti-pekko exec");
+    }
 
-        assertThat(job.finish().exitCode()).isEqualTo(42);
+    @Test
+    void theCommandHasItsOwnUnixSocketsWhereLandlockGuardsTheOthers() {
+        String talk = "$s = IO::Socket::UNIX->new(Local => 'own', Listen => 1);"
+                + " print IO::Socket::UNIX->new('own') ? 'connected' : 'refused'";
+
+        assertThat(inside("cd " + folder + "; perl -MIO::Socket::UNIX -e \"" + talk.replace("$", "\\$") + "\""))
+                .isEqualTo(Landlock.isAvailable() ? "connected" : "refused");
+        assertThat(inside("cd " + folder + "; mkdir a b; echo linked >a/f; ln a/f b/f; cat b/f"))
+                .isEqualTo("linked");
+    }
+
+    @Test
+    void theKeyringsAreClosed() {
+        int keyctl = Platform.isIntel() ? 250 : 219;
+
+        assertThat(inside("perl -e 'syscall " + keyctl + ", 0, -3, 0; print $!'"))
+                .isEqualTo("Function not implemented");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aSignalReachesTheCommandAndItsExitCodeComesBack() throws Exception {
+        shell.send("last").awaitLine("waiting");
+        shell.handle().destroy();
+
+        assertThat(shell.finish().exitCode()).isEqualTo(42);
+        PinnedFile.requireFree(folder.resolve("job.json"));
     }
 
     @Test
