@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.apache.pekko.stream.Materializer;
+import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -74,6 +76,29 @@ final class TunnelingSdkIT {
         assertThatThrownBy(() ->
                         MiniOverlay.await(Source.single(bytes(65_508)).via(flow).run(overlay.applications())))
                 .hasMessageContaining("datagram of 65508 bytes (expected: at most 65507)");
+    }
+
+    @Test
+    void aKilledStreamIsNoCleanEndForItsPeer() {
+        overlay.network().createService("killed", true, "dialable");
+        CompletableFuture<SinkQueueWithCancel<ByteString>> accepted = new CompletableFuture<>();
+        MiniOverlay.await(host.bind("killed", BindOptions.DEFAULTS.withKeepsTrying(true).withOwnFlowControl(true))
+                .to(Sink.foreach(connection ->
+                        accepted.complete(queue(Source.<ByteString>never().via(connection.flow())))))
+                .run(overlay.applications()));
+        Materializer doomed = Materializer.createMaterializer(overlay.applications());
+        Source.single(bytes(1))
+                .concat(Source.never())
+                .via(client.outgoingConnection("killed", DialOptions.DEFAULTS.withOwnFlowControl(true)))
+                .run(doomed);
+        SinkQueueWithCancel<ByteString> received = MiniOverlay.await(accepted);
+        assertThat(next(received).size()).isOne();
+
+        doomed.shutdown();
+
+        assertThat(received.pull().handle((end, failure) -> failure != null))
+                .succeedsWithin(PATIENCE)
+                .isEqualTo(true);
     }
 
     @Test

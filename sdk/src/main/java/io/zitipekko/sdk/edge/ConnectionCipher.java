@@ -28,11 +28,14 @@ final class ConnectionCipher implements AutoCloseable {
     }
 
     /**
-     * The plain text of the peer's next payload; empty for its header.
+     * The plain text of the peer's next payload; empty for its header, and for an empty payload.
      *
      * @throws SecretStreamException when the payload is altered or out of order
      */
     ByteString decrypt(ByteString payload) {
+        if (payload.isEmpty()) {
+            return payload;
+        }
         if (decryptor != null) {
             return decryptor.decrypt(payload);
         }

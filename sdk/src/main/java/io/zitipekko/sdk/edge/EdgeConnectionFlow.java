@@ -111,6 +111,8 @@ public final class EdgeConnectionFlow<T>
         private ByteString unwritten = ByteString.emptyByteString();
         // Whether the last write waits for room.
         private boolean blocked;
+        // Whether in has completed. A failure of the stage closes that port too.
+        private boolean inputEnded;
         private boolean finished;
         private boolean closed;
 
@@ -167,6 +169,7 @@ public final class EdgeConnectionFlow<T>
 
         @Override
         public void onUpstreamFinish() {
+            inputEnded = true;
             considerWrite();
         }
 
@@ -298,6 +301,10 @@ public final class EdgeConnectionFlow<T>
                 });
             }
             if (connection != null) {
+                if (!closed && !(inputEnded && unwritten.isEmpty())) {
+                    // The stream was killed, for example with its materializer. The peer must not take that for the end.
+                    connection.abort(FAILED);
+                }
                 connection.close(ORDERLY);
             }
             if (cipher != null) {

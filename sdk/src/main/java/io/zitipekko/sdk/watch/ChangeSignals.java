@@ -41,6 +41,9 @@ final class ChangeSignals {
     private static final Backoff.Policy REVIEWS =
             Backoff.Policy.doubling(REVIEW, REVIEW).with(Backoff.Jitter.SHORTEN);
 
+    /** The controller that we ask may be behind the router, so what a router announces is read again after these times. */
+    private static final List<Duration> LAGS = List.of(Duration.ofSeconds(3), Duration.ofSeconds(20));
+
     private final ActorSystem system;
     private final SessionRefresher keeper;
     private final ServiceCatalog catalog;
@@ -236,11 +239,31 @@ final class ChangeSignals {
         pushed = true;
         Hint hint = state.apply(changes);
         if (everPushed) {
+            repeatLater(hint);
             return hint;
         }
         // There is nothing to compare the first state with. A poll finds what has changed since the first list.
         everPushed = true;
         pollAfter(POLLS.min());
         return null;
+    }
+
+    private void repeatLater(Hint hint) {
+        if (hint.all()) {
+            // The whole list is dear. The poll reads it once for all changes until then.
+            pollAfter(LAGS.get(LAGS.size() - 1));
+        } else if (hint.concernsServices()) {
+            Hint again = new Hint(hint.services(), false, false);
+            LAGS.forEach(lag -> system.scheduler().scheduleOnce(lag, () -> repeat(again), system.dispatcher()));
+        }
+    }
+
+    private void repeat(Hint hint) {
+        synchronized (this) {
+            if (stopped) {
+                return;
+            }
+        }
+        hints.accept(hint);
     }
 }

@@ -121,7 +121,8 @@ public final class Watches {
         private CompletionStage<Optional<T>> attempt(Hint hint) {
             CompletionStage<Optional<T>> asked = keeper.refusal()
                     .map(CompletableFuture::<Optional<T>>failedStage)
-                    .orElseGet(() -> update.apply(hint));
+                    // An exception must not end the stream, whose reader would keep its old services for good.
+                    .orElseGet(() -> CompletableFuture.completedStage(hint).thenCompose(update));
             return asked.handle((result, failure) -> {
                 CompletableFuture<Done> pause = new CompletableFuture<>();
                 rested = pause;
