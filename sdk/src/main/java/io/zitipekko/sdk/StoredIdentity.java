@@ -1,6 +1,5 @@
 package io.zitipekko.sdk;
 
-import io.zitipekko.transport.identity.pem.PinnedFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.identity.pem.PinnedFile;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import org.apache.pekko.stream.Materializer;
-import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,8 +21,10 @@ import io.zitipekko.transport.address.TransportAddress;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
@@ -82,10 +82,11 @@ final class TunnelingSdkIT {
     void aKilledStreamIsNoCleanEndForItsPeer() {
         overlay.network().createService("killed", true, "dialable");
         CompletableFuture<SinkQueueWithCancel<ByteString>> accepted = new CompletableFuture<>();
-        MiniOverlay.await(host.bind("killed", BindOptions.DEFAULTS.withKeepsTrying(true).withOwnFlowControl(true))
-                .to(Sink.foreach(connection ->
-                        accepted.complete(queue(Source.<ByteString>never().via(connection.flow())))))
-                .run(overlay.applications()));
+        MiniOverlay.await(
+                host.bind("killed", BindOptions.DEFAULTS.withKeepsTrying(true).withOwnFlowControl(true))
+                        .to(Sink.foreach(connection -> accepted.complete(
+                                queue(Source.<ByteString>never().via(connection.flow())))))
+                        .run(overlay.applications()));
         Materializer doomed = Materializer.createMaterializer(overlay.applications());
         Source.single(bytes(1))
                 .concat(Source.never())

@@ -302,7 +302,8 @@ public final class EdgeConnectionFlow<T>
             }
             if (connection != null) {
                 if (!closed && !(inputEnded && unwritten.isEmpty())) {
-                    // The stream was killed, for example with its materializer. The peer must not take that for the end.
+                    // The stream was killed, for example with its materializer. The peer must not take that for the
+                    // end.
                     connection.abort(FAILED);
                 }
                 connection.close(ORDERLY);

@@ -6,6 +6,7 @@ import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * The server behind a terminator. Each part of its address is fixed, or the client chooses it from an allowed set.
@@ -23,6 +24,9 @@ public record HostTarget(
         int port,
         List<PortRange> allowedPorts,
         List<AddressTranslation> translations) {
+    /** A wildcard looks only at a name's end. An HTTP proxy might read {@code 10.0.0.1#.example.com} as an address. */
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{M}\\p{N}_.-]{1,254}");
+
     public HostTarget {
         allowedProtocols = List.copyOf(allowedProtocols);
         allowedAddresses = List.copyOf(allowedAddresses);
@@ -73,7 +77,12 @@ public record HostTarget(
 
     /** Whether {@code allowedAddresses} has this name or IP address. */
     public boolean allows(String host) {
-        return allowedAddresses.stream().anyMatch(allowed -> allows(allowed, host));
+        boolean wellFormed =
+                AddressPattern.isLiteral(host) || NAME.matcher(host).matches();
+        // The admin's own text needs no check, and may have a zone, as fe80::1%eth0.
+        return allowedAddresses.stream()
+                .anyMatch(allowed ->
+                        wellFormed ? allows(allowed, host) : allowed.text().equals(host));
     }
 
     /** A wildcard also allows the domain itself here, and a lone star allows each name. */

@@ -25,7 +25,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
 
-/** The UDP and TCP sockets of a {@link NameServer}. */
+/** The UDP and TCP sockets of a {@link NameServer}. They answer only {@link Neighbors}. */
 public final class NameListener {
     /**
      * On loopback, so that a client learns at once when the tunneler is gone, and asks its next name server. Not
@@ -42,6 +42,7 @@ public final class NameListener {
     private final ActorSystem system;
     private final NameServer server;
     private final SharedKillSwitch stop = KillSwitches.shared("name-server");
+    private final Neighbors neighbors = new Neighbors();
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
     /** Completes when all addresses are free again. Guarded by this. */
     private CompletionStage<Done> released = CompletableFuture.completedStage(Done.done());
@@ -92,6 +93,7 @@ public final class NameListener {
 
     private CompletionStage<Void> openUdp(InetSocketAddress address) {
         Flow<Datagram, Datagram, NotUsed> replies = Flow.of(Datagram.class)
+                .filter(query -> neighbors.include(query.peer().getAddress()))
                 .mapAsyncUnordered(OPEN_DATAGRAMS, query -> server.answer(query.data(), Transport.UDP)
                         .thenApply(reply -> reply.map(data -> new Datagram(query.peer(), data, query.local()))))
                 .mapConcat(reply -> reply.stream().toList())
@@ -109,7 +111,7 @@ public final class NameListener {
     }
 
     private void accept(Tcp.IncomingConnection client) {
-        if (connections.tryAcquire()) {
+        if (neighbors.include(client.remoteAddress().getAddress()) && connections.tryAcquire()) {
             var unused = client.handleWith(
                             connection(server).via(stop.flow()).watchTermination((nothing, ended) -> ended), system)
                     .whenComplete((done, failure) -> connections.release());

@@ -71,6 +71,7 @@ public final class NameServer {
     private final Forwarding forwarding;
     private final OverlayQueries overlay;
     private final Unanswerable unanswerable;
+    private final LogOnce errors = LogOnce.every(Duration.ofMinutes(10), InstantSource.system());
     private final LogOnce failures = LogOnce.every(Duration.ofMinutes(10), InstantSource.system());
 
     public NameServer(AddressPool pool, Forwarding forwarding, OverlayQueries overlay, Unanswerable unanswerable) {
@@ -97,8 +98,19 @@ public final class NameServer {
         OPTRecord edns = query.getOPT();
         int limit = transport == Transport.TCP
                 ? DnsBytes.MAX_MESSAGE
-                : Math.max(PLAIN_UDP_BYTES, edns == null ? 0 : Math.min(edns.getPayloadSize(), MAX_QUERY_BYTES));
-        return route(query, bytes).thenApply(found -> found.map(all -> all.size() <= limit ? all : truncated(query)));
+                : Math.max(PLAIN_UDP_BYTES, edns == null ? 0 : Math.min(edns.getPayloadSize(), EDNS_BYTES));
+        return CompletableFuture.completedStage(query)
+                .thenCompose(same -> route(query, bytes))
+                .exceptionally(failure -> unexpected(query, failure))
+                .thenApply(found -> found.map(all -> all.size() <= limit ? all : truncated(query)));
+    }
+
+    /** A failure would end the listener, and with it all look-ups of this machine. */
+    private Optional<ByteString> unexpected(Message query, Throwable failure) {
+        if (errors.isDue()) {
+            LOG.error("cannot answer a DNS query", failure);
+        }
+        return Optional.of(reply(query, Rcode.SERVFAIL, List.of()));
     }
 
     private CompletionStage<Optional<ByteString>> route(Message query, ByteString bytes) {

@@ -168,7 +168,9 @@ public final class Upstreams implements Forwarding {
             if (asked < order.size()) {
                 after(PATIENCE, () -> askNext(index + 1));
             }
-            var unused = (server.tcpOnly() ? overTcp(server.address()) : overUdp(server.address()))
+            // An exception here would keep the query's place for good.
+            var unused = CompletableFuture.completedStage(server.address())
+                    .thenCompose(address -> server.tcpOnly() ? overTcp(address) : overUdp(address))
                     .whenComplete((reply, failure) -> onEnded(server, reply));
         }
 

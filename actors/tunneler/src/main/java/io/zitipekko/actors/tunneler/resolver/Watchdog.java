@@ -21,6 +21,8 @@ final class Watchdog {
         List<String> command = new ArrayList<>(
                 List.of(sh.get(), "-c", "trap '' HUP INT QUIT TERM; read -r line; " + script, "ziti-pekko-watchdog"));
         command.addAll(List.of(arguments));
+        // No trap helps against a SIGKILL to the group, as from 'timeout -s KILL'.
+        machine.program("setsid").ifPresent(setsid -> command.add(0, setsid.toString()));
         shell = Optional.of(new ProcessBuilder(command)
                 .redirectOutput(Redirect.DISCARD)
                 .redirectError(Redirect.DISCARD)

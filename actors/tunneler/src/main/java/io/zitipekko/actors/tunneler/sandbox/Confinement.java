@@ -49,6 +49,7 @@ final class Confinement {
     private static final int IO_URING_SETUP = 425;
     /** The calls request_key and keyctl follow it. */
     private static final int ADD_KEY = X86 ? 248 : 217;
+
     private static final int AF_NETLINK = 16;
     private static final int SOCK_SEQPACKET = 5;
     private static final int TIOCSTI = 0x5412;
@@ -63,7 +64,9 @@ final class Confinement {
         prctl(PR_SET_SECUREBITS, SECBIT_NOROOT_AND_LOCKED, 0, 0, 0);
         prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
         SystemCalls.capset(new int[] {CAPABILITY_VERSION_3, 0}, new int[6]);
-        long[] filter = filter(Landlock.enter(outside)).stream().mapToLong(Long::longValue).toArray();
+        long[] filter = filter(Landlock.enter(outside)).stream()
+                .mapToLong(Long::longValue)
+                .toArray();
         try (Memory program = new Memory(16 + 8L * filter.length)) {
             long at = Pointer.nativeValue(program);
             program.write(0, new long[] {filter.length, at + 16}, 0, 2);

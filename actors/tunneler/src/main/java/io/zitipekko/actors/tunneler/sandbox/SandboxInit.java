@@ -2,18 +2,18 @@ package io.zitipekko.actors.tunneler.sandbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.zitipekko.transport.identity.pem.PinnedFile;
-import java.io.Closeable;
-import java.util.ArrayList;
 import com.sun.jna.LastErrorException;
 import io.zitipekko.actors.tunneler.tproxy.IpFamily;
 import io.zitipekko.actors.tunneler.tproxy.Program;
 import io.zitipekko.actors.tunneler.tproxy.TransparentSockets;
+import io.zitipekko.transport.identity.pem.PinnedFile;
 import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.SocketMessage;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 

@@ -112,6 +112,8 @@ final class HostConfigsTest {
         "tcp, 11.0.0.1, 80, GENERIC, address '11.0.0.1'",
         "tcp, notexample.com, 80, GENERIC, address 'notexample.com'",
         "tcp, db2, 80, GENERIC, address 'db2'",
+        "tcp, 11.0.0.1#.example.com, 80, GENERIC, not in allowed addresses",
+        "tcp, 11.0.0.1:22?.example.com, 80, GENERIC, not in allowed addresses",
         "tcp, 10.0.0.1, 91, PORT_NOT_ALLOWED, not in allowed port ranges",
         "tcp, 10.0.0.1, http, GENERIC, port 'http'"
     })

@@ -170,6 +170,37 @@ class NameServerTest {
     }
 
     @Test
+    void aDatagramIsNeverLongerThan1232Bytes() {
+        Forwarding wordy = bytes -> {
+            Message reply = DnsBytes.parse(join(ZONE.ask(bytes))).orElseThrow();
+            reply.addRecord(record("more.example.", Type.TXT, LONG_TEXT), Section.ANSWER);
+            return CompletableFuture.completedStage(DnsBytes.of(reply));
+        };
+        Message query = query("long.example.", Type.TXT);
+        query.addRecord(new OPTRecord(4096, 0, 0), Section.ADDITIONAL);
+
+        assertThat(ask(server(wordy), query, Transport.UDP).getHeader().getFlag(Flags.TC))
+                .isTrue();
+    }
+
+    @Test
+    void onlyNeighborsAreAnswered() {
+        assertThat(Stream.of("127.0.0.1", "10.1.2.3", "100.127.0.1", "fd00::1", "100.128.0.1", "3fff:1::1")
+                        .filter(client -> new Neighbors().include(new InetSocketAddress(client, 0).getAddress())))
+                .containsExactly("127.0.0.1", "10.1.2.3", "100.127.0.1", "fd00::1");
+    }
+
+    @Test
+    void anExceptionFailsOnlyItsQuery() throws IOException {
+        SimpleResolver client = new SimpleResolver(listening(bytes -> {
+            throw new IllegalStateException("broken on purpose");
+        }));
+
+        assertThat(shown(client.send(query("www.example.", Type.A)))).isEqualTo("SERVFAIL []");
+        assertThat(shown(client.send(query("db.ziti.", Type.A)))).startsWith("NOERROR [100.");
+    }
+
+    @Test
     void anUnknownVersionOfEdnsIsRefused() {
         Message query = query("db.ziti.", Type.A);
         query.addRecord(new OPTRecord(1232, 0, 1), Section.ADDITIONAL);

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.jna.Platform;
-import io.zitipekko.transport.identity.pem.PinnedFile;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.TestMethodOrder;
 import io.zitipekko.actors.tunneler.namespace.Host;
 import io.zitipekko.actors.tunneler.namespace.Lab;
 import io.zitipekko.actors.tunneler.namespace.Running;
+import io.zitipekko.transport.identity.pem.PinnedFile;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -21,7 +18,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -109,8 +109,8 @@ final class SandboxIT {
     void noDatagramReachesAUnixSocketOutside() {
         String socket = "perl -MSocket -e 'socket S, AF_UNIX, SOCK_DGRAM, 0; $to = pack_sockaddr_un \"" + folder
                 + "/log.sock\"; ";
-        try (Running server = host.start(
-                "exec " + socket + "$| = 1; bind S, $to; print \"bound\\n\"; recv S, $_, 9, 0; print \"from $_\\n\"'")) {
+        try (Running server = host.start("exec " + socket
+                + "$| = 1; bind S, $to; print \"bound\\n\"; recv S, $_, 9, 0; print \"from $_\\n\"'")) {
             server.awaitLine("bound");
 
             inside(socket + "send S, \"inside\", 0, $to'");
