@@ -32,20 +32,26 @@ record Search(String text, int offset, int limit) {
         return Integer.parseInt(text);
     }
 
+    boolean matches(String candidate) {
+        return candidate.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT));
+    }
+
     /**
-     * An offset past the end gives the last page, because tables shrink while people look at them.
-     *
      * @param texts what is searched of each item
      * @param row is called only for the items of the page
      */
     <T, R> Found<R> in(List<T> all, Function<T, Stream<String>> texts, Function<T, R> row) {
-        String wanted = text.toLowerCase(Locale.ROOT);
-        List<T> matching = wanted.isEmpty()
-                ? all
-                : all.stream()
-                        .filter(item -> texts.apply(item)
-                                .anyMatch(each -> each.toLowerCase(Locale.ROOT).contains(wanted)))
-                        .toList();
+        return page(
+                text.isEmpty()
+                        ? all
+                        : all.stream()
+                                .filter(item -> texts.apply(item).anyMatch(this::matches))
+                                .toList(),
+                row);
+    }
+
+    /** An offset past the end gives the last page, because tables shrink while people look at them. */
+    <T, R> Found<R> page(List<T> matching, Function<T, R> row) {
         int from = Math.min(offset, Math.max(0, matching.size() - 1) / limit * limit);
         return new Found<>(
                 matching.size(),

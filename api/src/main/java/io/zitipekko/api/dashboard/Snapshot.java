@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,13 +37,17 @@ final class Snapshot {
     /** @param problem empty if it is healthy */
     record Controller(String name, String address, boolean leader, boolean self, String problem) {}
 
-    /** @param traffic bytes per second; null if unknown */
+    /**
+     * @param connectedHere whether it has a control channel to this controller
+     * @param traffic bytes per second; null if unknown
+     */
     record Router(
             String id,
             String name,
             String state,
             String problem,
             String version,
+            boolean connectedHere,
             int links,
             int circuits,
             @Nullable Long traffic) {}
@@ -153,6 +158,7 @@ final class Snapshot {
                 .toList();
         Map<RouterId, Integer> routerLinks =
                 count(known.stream().filter(LinkStatus::usable).flatMap(link -> Stream.of(link.source(), link.dest())));
+        Set<RouterId> here = fabric.routers().stream().map(RouterStatus::id).collect(Collectors.toSet());
         routers = sorted(view.all(EdgeRouters.TYPE), EdgeRouter::name).stream()
                 .map(router -> {
                     Optional<RouterStatus> status = fabric.router(router.id());
@@ -161,7 +167,8 @@ final class Snapshot {
                             router.name(),
                             router.disabled() ? "disabled" : status.isPresent() ? "online" : "offline",
                             routerProblems.getOrDefault(router.name(), ""),
-                            status.map(Snapshot::version).orElse(""),
+                            status.map(online -> online.version().release()).orElse(""),
+                            here.contains(router.id()),
                             routerLinks.getOrDefault(router.id(), 0),
                             routerCircuits.getOrDefault(router.id(), 0),
                             traffic.of(router.id()));
@@ -188,10 +195,6 @@ final class Snapshot {
             byName.put(problem.name(), problem.text());
         }
         return byName;
-    }
-
-    private static String version(RouterStatus router) {
-        return router.isOurs() ? router.version().revision() : router.version().version();
     }
 
     private static @Nullable Double latency(LinkStatus link, Duration unmeasured) {

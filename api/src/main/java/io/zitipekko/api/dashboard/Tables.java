@@ -18,10 +18,13 @@ import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.transport.refusal.PlainText;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** One page of each table. Only the rows of that page are built. */
@@ -65,13 +68,15 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
 
     /** @param router empty for the links of all routers */
     Found<Snapshot.Link> links(String router) {
-        return search.in(
-                router.isEmpty()
-                        ? network.links
-                        : network.links.stream()
-                                .filter(link -> link.touches(router))
-                                .toList(),
-                link -> Stream.of(link.source(), link.dest(), link.state()),
+        // A full mesh has many links, but few different texts.
+        Map<String, Boolean> tested = new HashMap<>();
+        Predicate<String> matches = text -> tested.computeIfAbsent(text, search::matches);
+        return search.page(
+                network.links.stream()
+                        .filter(link -> router.isEmpty() || link.touches(router))
+                        .filter(link ->
+                                matches.test(link.source()) || matches.test(link.dest()) || matches.test(link.state()))
+                        .toList(),
                 Function.identity());
     }
 

@@ -1,17 +1,17 @@
 // The map. Positions follow from the names alone, so nothing moves at a poll, and 500 routers need no simulation.
 import cytoscape from './cytoscape.esm.min.mjs';
-import { button, count, el, label, latency, link, state, traffic, update } from './dom.js';
+import { button, count, el, latency, link, state, traffic, update } from './dom.js';
 import { refreshNow } from './table.js';
 
 /** @typedef {{name: string, address: string, leader: boolean, self: boolean, problem: string}} Controller */
-/** @typedef {{name: string, state: string, problem: string, version: string, links: number, circuits: number, traffic: number | null}} Router */
+/** @typedef {{name: string, state: string, problem: string, version: string, connectedHere: boolean, links: number, circuits: number, traffic: number | null}} Router */
 /** @typedef {{id: string, source: string, dest: string, state: string, latency: number | null, circuits: number, traffic: number | null}} Link */
 /** @typedef {{counts: Record<string, number>, controllers: Controller[], routers: Router[], links: Link[]}} Overview */
 
 /** More routers stand in a grid instead of a ring. */
 const RING = 20;
-/** With more links, only the one under the pointer has a label. */
-const LABELED_LINKS = 10;
+/** The map's width that each link's label needs. With less, only the selected router's links have labels. */
+const WIDTH_PER_LABEL = 110;
 const CONTROLLER_ROW = 84;
 
 /** @type {(router: Router) => 'good' | 'warn' | 'bad' | 'idle'} */
@@ -24,13 +24,23 @@ export const tone = (router) => {
 const short = (name) => ([...name].length > 26 ? `${[...name].slice(0, 25).join('')}…` : name);
 
 /**
+ * From four routers on, links cross in their middle, so their labels stand before it.
+ * @param {import('cytoscape').EdgeSingular} edge
+ */
+function labelOffset(edge) {
+  const [from, to] = [edge.source().position(), edge.target().position()];
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  return length * (edge.cy().nodes('.router').length > 3 && length > 250 ? 0.3 : 0.5) - 11;
+}
+
+/**
  * @param {number} cell the width that a router has in the grid; 0 in the ring
  * @returns {import('cytoscape').StylesheetJson}
  */
 function styles(cell) {
   const css = getComputedStyle(document.body);
   const color = (/** @type {string} */ name) => css.getPropertyValue(`--${name}`).trim();
-  const size = cell ? Math.min(16, cell / 3) : 22;
+  const size = cell ? Math.min(16, cell / 4) : 22;
   const text = /** @type {const} */ ({
     'font-family': css.fontFamily, 'font-size': 12, 'color': color('text'), 'text-background-color': color('card'),
     'text-background-opacity': 1, 'text-background-padding': '2px', 'text-background-shape': 'roundrectangle', 'overlay-opacity': 0,
@@ -40,15 +50,17 @@ function styles(cell) {
     // Names in the grid appear once the zoom makes them legible.
     { selector: 'node.grid', style: { 'font-size': Math.min(12, cell / 9), 'min-zoomed-font-size': 9, 'text-margin-y': 3, 'text-background-opacity': 0 } },
     { selector: 'edge', style: { ...text, 'font-size': 11, 'color': color('muted'), 'width': 'data(width)', 'curve-style': 'bezier' } },
-    { selector: 'edge.grid', style: { 'curve-style': 'unbundled-bezier', 'control-point-distances': 24, 'line-opacity': 0.55 } },
+    { selector: 'edge.grid', style: { 'curve-style': 'unbundled-bezier', 'control-point-distances': 24, 'line-opacity': 0.3 } },
+    { selector: 'edge.grid.idle', style: { 'line-opacity': 0.7 } },
     ...['good', 'warn', 'bad', 'idle', 'accent'].map((name) => ({
       selector: `.${name}`, style: { 'background-color': color(name), 'line-color': color(name) },
     })),
-    { selector: 'node.bad, node.warn', style: { shape: 'diamond', width: size * 1.4, height: size * 1.4 } },
+    { selector: 'node.bad, node.warn', style: { shape: 'diamond', width: size * (cell ? 1.8 : 1.3), height: size * (cell ? 1.8 : 1.3) } },
     { selector: 'node.controller', style: { 'shape': 'round-rectangle', 'width': 24, 'height': 24, 'text-valign': 'top', 'text-margin-y': -6 } },
-    { selector: 'edge.bad', style: { 'line-style': 'dashed' } },
+    { selector: 'edge.bad', style: { 'line-style': 'dashed', 'line-opacity': 1, 'width': 1.2 } },
     { selector: 'edge.control', style: { 'line-style': 'dotted', 'events': 'no' } },
-    { selector: 'edge.labeled, edge.pointed', style: { label: 'data(label)' } },
+    { selector: 'edge.labeled', style: { 'source-label': 'data(label)', 'source-text-offset': labelOffset } },
+    { selector: 'edge.pointed', style: { 'source-label': '', 'label': 'data(label)', 'line-opacity': 1 } },
     { selector: 'node.chosen', style: { 'outline-width': 3, 'outline-offset': 2, 'outline-color': color('accent') } },
     { selector: 'node.pointed, node.chosen', style: { 'font-size': 12, 'text-background-opacity': 1, 'z-index': 2 } },
   ];
@@ -57,14 +69,15 @@ function styles(cell) {
 /**
  * @param {Overview} overview
  * @param {string} chosen
+ * @param {number} width
  * @returns {import('cytoscape').ElementDefinition[]}
  */
-function elements({ controllers, routers, links }, chosen) {
+function elements({ controllers, routers, links }, chosen, width) {
   const grid = routers.length > RING ? 'grid' : '';
   const self = `c:${controllers.find((each) => each.self)?.name}`;
-  const linked = grid || !controllers.some((each) => each.self) ? [] : routers.filter((each) => each.state === 'online');
+  const linked = grid || !controllers.some((each) => each.self) ? [] : routers.filter((each) => each.connectedHere);
   const peers = controllers.slice(1).map((each, i) => [`c:${controllers[i].name}`, `c:${each.name}`]);
-  const labeled = (/** @type {Link} */ each) => !grid && (links.length <= LABELED_LINKS || each.source === chosen || each.dest === chosen);
+  const labeled = (/** @type {Link} */ each) => !grid && (links.length * WIDTH_PER_LABEL <= width || each.source === chosen || each.dest === chosen);
   return [
     ...controllers.map((each) => ({
       data: { id: `c:${each.name}`, label: short(each.name) + (each.leader && controllers.length > 1 ? ' (leader)' : '') },
@@ -122,7 +135,7 @@ function arrange(graph, { controllers, routers }) {
 function caption({ counts, routers, links }, chosen) {
   const parts = [];
   if (chosen) {
-    parts.push(el('b', {}, el('bdi', {}, chosen.name)), `: ${label(chosen.problem || chosen.state)}, circuits: ${count(chosen.circuits)}, traffic: ${traffic(chosen.traffic)}. `);
+    parts.push(el('b', {}, el('bdi', {}, chosen.name)), ` ${chosen.problem || `is ${chosen.state}`}. Circuits: ${count(chosen.circuits)}. Traffic: ${traffic(chosen.traffic)}. `);
   }
   if (routers.length < counts.routers) {
     parts.push(`Showing ${count(routers.length)} of ${count(counts.routers)} routers, unhealthy and busy ones first. `);
@@ -171,7 +184,7 @@ export function networkMap() {
     shown = overview;
     container.classList.toggle('dense', overview.routers.length > RING);
     const current = (graph ??= create());
-    const wanted = elements(overview, chosen);
+    const wanted = elements(overview, chosen, container.clientWidth);
     const ids = new Set(wanted.map((each) => each.data.id));
     current.batch(() => {
       current.elements().filter((each) => !ids.has(each.id())).remove();

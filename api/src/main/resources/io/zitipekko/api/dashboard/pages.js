@@ -159,11 +159,11 @@ function oneService(name) {
   ];
   return [
     table({ ...common, title: 'Hosts', source: 'hosts', empty: 'Nobody hosts this service now.', columns: host }),
+    table({ ...common, title: 'Open circuits', source: 'circuits', empty: 'No open circuits.', columns: circuit }),
     pair(
       table({ ...common, title: 'May dial', source: 'dialers', empty: 'No Dial policy allows anybody.', columns: [NAME, ONLINE, explain] }),
       table({ ...common, title: 'May host', source: 'binders', empty: 'No Bind policy allows anybody.', columns: [NAME, ONLINE] }),
     ),
-    table({ ...common, title: 'Open circuits', source: 'circuits', empty: 'No open circuits.', columns: circuit }),
   ];
 }
 

@@ -37,6 +37,10 @@ final class DashboardDataTest {
                         tuple("a-b", "up", 12.0, 1000L),
                         tuple("b-c", "up", null, null));
 
+        Tables tables = new Tables(network.snapshot(), network.fabric, new Search("B", 0, 5), Instant.EPOCH);
+        assertThat(tables.links("").rows()).extracting(Link::id).containsExactly("a-b", "b-c");
+        assertThat(tables.links("c").rows()).extracting(Link::id).containsExactly("b-c");
+
         network.traffic.on(new RouterEvent(Instant.EPOCH, "router-offline", new RouterId("a"), "a", ""));
         assertThat(network.snapshot().links).extracting(Link::traffic).containsOnlyNulls();
     }

@@ -24,6 +24,7 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
                 TransportAddress.parse("tls:" + controller.settings().edgeApi().hostAndPort());
         List<String> lines = new ArrayList<>();
         lines.add("The server is running in " + home.folder() + ".");
+        lines.add("Its dashboard is at https://" + api.hostAndPort() + "/dashboard/");
         lines.add("");
         lines.add("Open these TCP ports:");
         lines.add(row("controller", api.hostAndPort()));
@@ -43,8 +44,8 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
         lines.add(step("back up", "controller backup " + quoted(home.folder()) + " backup.zip"));
         if (first && Files.exists(home.passwordFile())) {
             lines.add("");
-            lines.add("From elsewhere, log in as '" + RunningServer.ADMINISTRATOR + "' with the password in "
-                    + home.passwordFile() + ".");
+            lines.add("At the dashboard or from elsewhere, log in as '" + RunningServer.ADMINISTRATOR
+                    + "' with the password in " + home.passwordFile() + ".");
         }
         System.out.println(String.join(System.lineSeparator(), lines));
         if (MinimalConfigs.isLoopback(api)) {
