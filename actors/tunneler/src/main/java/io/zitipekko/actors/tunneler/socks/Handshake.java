@@ -1,0 +1,41 @@
+package io.zitipekko.actors.tunneler.socks;
+
+import io.zitipekko.actors.tunneler.dns.HostNames;
+import io.zitipekko.transport.address.AddressPattern;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.pekko.util.ByteString;
+
+/** Reads what one client says before its data. It does no I/O, and its memory is bounded. */
+sealed interface Handshake permits SocksHandshake, HttpHandshake {
+    /** Call it again only after {@link Step.More}. */
+    Step read(ByteString bytes);
+
+    /** The reply after a {@link Step.Connect} that has failed. */
+    ByteString refused(Refusal refusal, String reason);
+
+    /** Chooses by the client's first byte: SOCKS begins with its version, HTTP with a letter. */
+    static Handshake of(byte first, Admission admission, Supplier<String> pacFile) {
+        return first == 4 || first == 5 ? new SocksHandshake(admission) : new HttpHandshake(admission, pacFile);
+    }
+
+    /** Empty unless the host is an IP address or a valid name. Never asks a name server. */
+    static Optional<InetSocketAddress> target(String host, int port) {
+        byte[] literal = AddressPattern.literal(host);
+        return literal == null
+                ? HostNames.normalized(host).map(name -> InetSocketAddress.createUnresolved(name, port))
+                : Optional.of(target(literal, port));
+    }
+
+    /** @param address 4 or 16 bytes */
+    static InetSocketAddress target(byte[] address, int port) {
+        try {
+            return new InetSocketAddress(InetAddress.getByAddress(address), port);
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.zitipekko.actors.tunneler.socks;
+
+import io.zitipekko.actors.tunneler.dial.Dials;
+import io.zitipekko.actors.tunneler.overlay.Circuit;
+import io.zitipekko.transport.eventloop.KeepAlive;
+import io.zitipekko.transport.refusal.RefusalLimiter;
+import io.zitipekko.transport.text.Explanation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Tcp;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A SOCKS5 and HTTP proxy on one port of 127.0.0.1. It connects to services and to nothing else, and ends with its actor
+ * system. Every local user can reach the port, so a client must belong to this process's user or know the password.
+ */
+public final class LocalProxy {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalProxy.class);
+    private static final String HOST = "127.0.0.1";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /** Further clients wait in the backlog. */
+    private static final int MAX_HANDSHAKES = 256;
+
+    private static final int BACKLOG = 4_096;
+
+    private final ActorSystem<?> system;
+    private final Dials dials;
+    private final Optional<String> password;
+    private final Duration timeout;
+    private final RefusalLimiter told = RefusalLimiter.everyMinute();
+
+    /** Where a proxy listens, such as {@code 127.0.0.1:1080}, and the URL of its PAC file. */
+    public record Listening(String address, String pacUrl) {}
+
+    LocalProxy(ActorSystem<?> system, Dials dials, Optional<String> password, Duration timeout) {
+        this.system = system;
+        this.dials = dials;
+        this.password = password;
+        this.timeout = timeout;
+    }
+
+    /** Whether this system tells which user a client belongs to. If not, a proxy without a password serves nobody. */
+    public static boolean knowsUsers() {
+        return SocketOwners.LINUX.isAvailable();
+    }
+
+    /**
+     * @param port 0 for any free one
+     * @param password every client needs it; without one, only this user's programs are served
+     */
+    public static CompletionStage<Listening> open(
+            ActorSystem<?> system, Dials dials, int port, Optional<String> password) {
+        return new LocalProxy(system, dials, password, TIMEOUT).listen(port);
+    }
+
+    CompletionStage<Listening> listen(int port) {
+        return Tcp.get(system.classicSystem())
+                .bind(HOST, port, BACKLOG, List.of(KeepAlive.OPTION), true, Optional.empty())
+                .mapAsyncUnordered(MAX_HANDSHAKES, client -> isTrusted(client)
+                        .thenCompose(trusted -> serve(client, new Admission(trusted, password))))
+                .to(Sink.ignore())
+                .run(system)
+                .thenApply(binding -> {
+                    String address = HOST + ":" + binding.localAddress().getPort();
+                    return new Listening(address, "http://" + address + new Admission(false, password).pacPath());
+                });
+    }
+
+    private CompletionStage<Boolean> isTrusted(Tcp.IncomingConnection client) {
+        if (password.isPresent()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return CompletableFuture.supplyAsync(
+                        () -> SocketOwners.LINUX.isOwn(client.remoteAddress(), client.localAddress()),
+                        system.dispatchers().lookup(DispatcherSelector.blocking()))
+                .exceptionally(failure -> {
+                    refused("its user is unknown: " + Explanation.of(failure));
+                    return false;
+                });
+    }
+
+    private CompletionStage<Done> serve(Tcp.IncomingConnection client, Admission admission) {
+        int port = client.localAddress().getPort();
+        ProxyStage stage = new ProxyStage(
+                dials,
+                client.remoteAddress(),
+                first -> Handshake.of(first, admission, () -> PacFile.of(dials.table(), port)),
+                timeout,
+                this::refused);
+        client.flow()
+                .join(Flow.fromGraph(stage))
+                .withAttributes(Circuit.EVENT_LOOP)
+                .run(system);
+        return stage.settled;
+    }
+
+    private void refused(String reason) {
+        told.tell(HOST, reason, more -> LOG.warn("the proxy refused a client: {}{}", reason, more));
+    }
+}

@@ -1,0 +1,28 @@
+package io.zitipekko.actors.tunneler.socks;
+
+import java.util.Locale;
+
+/** Why a client gets no connection, with the codes of RFC 1928 and of HTTP. */
+enum Refusal {
+    NO_SERVICE(2, "403 Forbidden"),
+    UNREACHABLE(4, "502 Bad Gateway"),
+    REFUSED(5, "502 Bad Gateway"),
+    TIMEOUT(6, "504 Gateway Timeout");
+
+    final int socks;
+    final String http;
+
+    Refusal(int socks, String http) {
+        this.socks = socks;
+        this.http = http;
+    }
+
+    /** A host reports its failure to the client only as text. */
+    static Refusal ofDial(String reason) {
+        String text = reason.toLowerCase(Locale.ROOT);
+        if (text.contains("connection refused")) {
+            return REFUSED;
+        }
+        return text.contains("timeout") || text.contains("timed out") ? TIMEOUT : UNREACHABLE;
+    }
+}

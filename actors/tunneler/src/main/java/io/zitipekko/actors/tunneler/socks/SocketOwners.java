@@ -1,0 +1,75 @@
+package io.zitipekko.actors.tunneler.socks;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Asks Linux which user has the other end of a loopback connection over IPv4. All methods block.
+ *
+ * @param process the folder of this process in {@code /proc}
+ */
+record SocketOwners(Path process) {
+    static final SocketOwners LINUX = new SocketOwners(Path.of("/proc/self"));
+
+    private static final int UID = 7;
+    private static final int INODE = 9;
+    /** The kernel may skip a row when other sockets close while it writes the table. */
+    private static final int ATTEMPTS = 3;
+
+    boolean isAvailable() {
+        return Files.isReadable(process.resolve("net/tcp"));
+    }
+
+    /** False if the client's socket is not found. */
+    boolean isOwn(InetSocketAddress client, InetSocketAddress proxy) {
+        // A socket for IPv6 has a mapped address.
+        String mapped = word(new byte[4]).repeat(2) + word(new byte[] {0, 0, -1, -1});
+        for (int i = 0; i < ATTEMPTS; i++) {
+            Optional<List<String>> row = row("net/tcp", ": " + text(client) + " " + text(proxy) + " ")
+                    .or(() -> row("net/tcp6", ": " + mapped + text(client) + " " + mapped + text(proxy) + " "));
+            if (row.isPresent()) {
+                // A closed socket has no inode, and seems to be root's.
+                return !row.get().get(INODE).equals("0")
+                        && row("status", "Uid:\t")
+                                .filter(own -> own.get(2).equals(row.get().get(UID)))
+                                .isPresent();
+            }
+        }
+        return false;
+    }
+
+    private Optional<List<String>> row(String table, String part) {
+        Path file = process.resolve(table);
+        if (Files.notExists(file)) {
+            return Optional.empty();
+        }
+        try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+            return lines.filter(line -> line.contains(part))
+                    .findFirst()
+                    .map(line -> List.of(line.strip().split("\\s+", -1)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String text(InetSocketAddress address) {
+        return word(address.getAddress().getAddress()) + String.format(Locale.ROOT, ":%04X", address.getPort());
+    }
+
+    private static String word(byte[] bytes) {
+        return String.format(
+                Locale.ROOT,
+                "%08X",
+                ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).getInt());
+    }
+}
