@@ -13,9 +13,9 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,6 +52,11 @@ final class InterceptCommand implements Callable<Integer> {
         InterceptionSettings settings = intercept.settings();
         options.files =
                 Stream.concat(Stream.ofNullable(file), options.files.stream()).toList();
+        return run(options, settings, InterceptCommand::announce);
+    }
+
+    /** Blocks until the process is stopped, and returns the exit code. Calls {@code ready} once the services work. */
+    static int run(TunnelOptions options, InterceptionSettings settings, Consumer<TunnelStatus> ready) {
         try {
             Preflight.check();
         } catch (IOException e) {
@@ -68,13 +73,15 @@ final class InterceptCommand implements Callable<Integer> {
                     return started.join()::close;
                 });
         Interception interception = started.join();
+        tunnel.status().add("interception", interception::status);
         CompletableFuture<Void> failed = new CompletableFuture<>();
         var unusedEnd = interception.ended().thenRun(() -> failed.complete(null));
         var unusedStart = tunnel.served()
                 .thenCompose(done -> interception.ready())
                 .whenComplete((done, failure) -> {
                     if (failure == null) {
-                        announce(tunnel.engine().status().identities());
+                        ready.accept(tunnel.engine().status());
+                        ServiceManager.ready();
                     } else {
                         LOG.error("the services cannot be intercepted: {}", Explanation.of(failure));
                         failed.complete(null);
@@ -83,13 +90,12 @@ final class InterceptCommand implements Callable<Integer> {
         return Foreground.untilStopped(tunnel::stop, failed);
     }
 
-    private static void announce(List<TunnelStatus.Identity> identities) {
-        long services = identities.stream()
+    private static void announce(TunnelStatus status) {
+        long services = status.identities().stream()
                 .flatMap(identity -> identity.dialed().stream())
                 .filter(service -> !service.addresses().isEmpty())
                 .count();
         LOG.info("ready: intercepting {} {}", services, services == 1 ? "service" : "services");
-        ServiceManager.ready();
     }
 
     private static CommandFailure failure(IOException reason) {

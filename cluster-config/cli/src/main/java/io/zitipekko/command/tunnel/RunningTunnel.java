@@ -5,6 +5,7 @@ import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
+import io.zitipekko.command.run.ServiceManager;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,8 @@ record RunningTunnel(
         Engine engine,
         Logins logins,
         Optional<IdentityDirectory> directory,
-        Supplier<CompletionStage<?>> closeFrontEnd) {
+        Supplier<CompletionStage<?>> closeFrontEnd,
+        StatusSocket status) {
     /** The controllers of one identity in a directory must not hold up the others for longer. */
     private static final Duration DIRECTORY_WAIT = Duration.ofSeconds(10);
 
@@ -46,10 +48,11 @@ record RunningTunnel(
         Supplier<CompletionStage<?>> close = () -> CompletableFuture.completedStage(Done.done());
         try {
             close = frontEnd.start(system, engine);
+            StatusSocket status = StatusSocket.open(system, engine);
             List<CompletionStage<?>> named = new ArrayList<>();
             files.forEach(file -> named.add(logins.add(file)));
             RunningTunnel tunnel = new RunningTunnel(
-                    system, engine, logins, directory.map(path -> new IdentityDirectory(path, logins)), close);
+                    system, engine, logins, directory.map(path -> new IdentityDirectory(path, logins)), close, status);
             named.forEach(Foreground::await);
             return tunnel;
         } catch (RuntimeException e) {
@@ -73,8 +76,9 @@ record RunningTunnel(
         return served.whenComplete((done, failure) -> unsubscribe.run());
     }
 
-    /** Blocks until SIGTERM or SIGINT. Returns the exit code. */
+    /** Tells systemd that it is ready, and blocks until SIGTERM or SIGINT. Returns the exit code. */
     int untilStopped() {
+        ServiceManager.ready();
         return Foreground.untilStopped(this::stop);
     }
 

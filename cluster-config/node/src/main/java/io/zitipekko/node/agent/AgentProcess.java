@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A controller or router on this machine, reached through its {@link ProcessSocket}. Each call blocks. */
+/** A controller, router or tunneler on this machine, reached through its {@link ProcessSocket}. Each call blocks. */
 public final class AgentProcess {
     /**
      * Which process a command means. An empty part matches all.
@@ -79,6 +79,28 @@ public final class AgentProcess {
     /** The processes that this user may ask. */
     public static List<AgentProcess> all(Duration timeout) {
         return running(ProcessSocket.folder(), Optional.empty(), timeout);
+    }
+
+    /**
+     * The tunnelers that this user may ask, including the service.
+     *
+     * @throws NodeException if there is none
+     */
+    public static List<AgentProcess> tunnelers(Optional<Long> pid, Duration timeout) {
+        Path service = ProcessSocket.SERVICE_FOLDER;
+        List<AgentProcess> found = Stream.of(service, ProcessSocket.folder())
+                .filter(Files::isReadable)
+                .flatMap(folder -> running(folder, pid, timeout).stream())
+                .filter(process -> process.info.type().equals(ProcessSocket.TUNNELER))
+                .toList();
+        if (found.isEmpty()) {
+            throw new NodeException(
+                    Files.exists(service) && !Files.isReadable(service)
+                            ? "only root and the group ziti-pekko-tunnel may ask the tunneler's service: use sudo"
+                            : "no running tunneler found" + pid.map(id -> " with process id " + id).orElse("")
+                                    + ": start one with 'up' or 'tunnel', or use sudo if another user runs it");
+        }
+        return found;
     }
 
     private static List<AgentProcess> running(Path folder, Optional<Long> wanted, Duration timeout) {
@@ -174,6 +196,11 @@ public final class AgentProcess {
     /** Threads, processors and memory. */
     public String stats() {
         return text(ProcessSocket.STATS);
+    }
+
+    /** The status of a tunneler, as JSON. */
+    public String tunnelStatus() {
+        return text(ProcessSocket.TUNNEL_STATUS);
     }
 
     private String text(byte operation) {

@@ -1,10 +1,13 @@
 package io.zitipekko.node.agent;
 
+import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.MemberCalls;
 import io.zitipekko.node.logging.LogLevel;
 import io.zitipekko.node.logging.LogLevelSwitch;
 import io.zitipekko.transport.control.StackDump;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.version.ProductVersion;
+import java.io.File;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -28,14 +31,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Answers OpenZiti's command line ({@code ziti agent …}) and our {@link AgentProcess} on this machine. The socket's name has the process id, so each
- * process has one. Only the user of this process can open it, and the system's administrator. Each request has a
- * connection and a thread of its own.
+ * process has one. Only the user of this process can open it, and the system's administrator; that of the
+ * tunneler's unit also its group. Each request has a connection and a thread of its own.
  */
 public final class ProcessSocket implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessSocket.class);
@@ -51,6 +55,13 @@ public final class ProcessSocket implements AutoCloseable {
     static final byte SET_LOG_LEVEL = 0x11;
     /** Begins a channel. The next byte is the wanted kind of process. */
     static final byte CHANNEL = 0x15;
+
+    /** Asks a tunneler for its status as JSON. OpenZiti has no such request. */
+    static final byte TUNNEL_STATUS = 0x70;
+
+    static final String TUNNELER = "tunneler";
+    /** The runtime directory of the tunneler's unit, which its group may enter. */
+    static final Path SERVICE_FOLDER = Path.of("/run/ziti-pekko-tunnel");
 
     static final byte ANY = 0;
     static final byte CONTROLLER = 1;
@@ -73,10 +84,14 @@ public final class ProcessSocket implements AutoCloseable {
     private final Path file;
     private final ProcessInfo info;
     private final MemberCalls members;
+    private final Supplier<String> status;
+    private final Set<PosixFilePermission> mode;
     private final Semaphore places = new Semaphore(MOST_REQUESTS);
 
-    private ProcessSocket(ServerSocketChannel socket, Path file, ProcessInfo info, MemberCalls members) {
-        this.socket = socket;
+    private ProcessSocket(Path file, ProcessInfo info, MemberCalls members, Supplier<String> status) throws IOException {
+        this.mode = file.startsWith(SERVICE_FOLDER) ? PosixFilePermissions.fromString("rwxrwx---") : OWNER_ONLY;
+        this.socket = bind(file, mode);
+        this.status = status;
         this.file = file;
         this.info = info;
         this.members = members;
@@ -89,12 +104,26 @@ public final class ProcessSocket implements AutoCloseable {
      * @return empty after a failure, and if another node of this process has the socket
      */
     public static Optional<ProcessSocket> open(ProcessInfo info, MemberCalls members) {
+        return open(info, members, () -> "this process is a " + info.type());
+    }
+
+    /** As {@link #open(ProcessInfo, MemberCalls)}, for a tunneler. */
+    public static Optional<ProcessSocket> ofTunneler(Supplier<String> status) {
+        return open(
+                new ProcessInfo(TUNNELER, "tunnel", ProductVersion.COMPATIBLE_WITH),
+                call -> CompletableFuture.failedFuture(
+                        new NodeException("this process is a tunneler: cluster commands need a controller")),
+                status);
+    }
+
+    private static Optional<ProcessSocket> open(ProcessInfo info, MemberCalls members, Supplier<String> status) {
         if (!AgentAccess.isAllowed() || !TAKEN.compareAndSet(false, true)) {
             return Optional.empty();
         }
-        Path file = folder().resolve("gops-agent." + ProcessHandle.current().pid() + ".sock");
+        Path folder = SERVICE_FOLDER.toString().equals(System.getenv("RUNTIME_DIRECTORY")) ? SERVICE_FOLDER : folder();
+        Path file = folder.resolve("gops-agent." + ProcessHandle.current().pid() + ".sock");
         try {
-            ProcessSocket opened = new ProcessSocket(bind(file), file, info, members);
+            ProcessSocket opened = new ProcessSocket(file, info, members, status);
             // A process that is told to end does not wait for close().
             file.toFile().deleteOnExit();
             thread(opened::accept, "ziti-agent").start();
@@ -102,7 +131,7 @@ public final class ProcessSocket implements AutoCloseable {
             return Optional.of(opened);
         } catch (IOException | UnsupportedOperationException e) {
             TAKEN.set(false);
-            LOG.warn("OpenZiti's 'ziti agent' command will not find this process: {}: {}", file, Explanation.of(e));
+            LOG.warn("'agent' commands and 'tunnel status' will not find this process: {}: {}", file, Explanation.of(e));
             return Optional.empty();
         }
     }
@@ -110,12 +139,12 @@ public final class ProcessSocket implements AutoCloseable {
     /** Many systems delete temporary files that are ten days old. They spare sockets, but not those that were moved. */
     private static void keepLater(ProcessSocket opened) {
         CompletableFuture.delayedExecutor(1, TimeUnit.HOURS).execute(() -> {
-            if (!opened.socket.isOpen() || Files.isSymbolicLink(opened.file)) {
+            if (!opened.socket.isOpen() || File.separatorChar != '/' || Files.isSymbolicLink(opened.file)) {
                 return;
             }
             try {
                 // Renews the time of the file's last change.
-                Files.setPosixFilePermissions(opened.file, OWNER_ONLY);
+                Files.setPosixFilePermissions(opened.file, opened.mode);
             } catch (IOException e) {
                 LOG.debug("{} may be cleaned up as a stale file: {}", opened.file, Explanation.of(e));
             }
@@ -125,17 +154,21 @@ public final class ProcessSocket implements AutoCloseable {
 
     /** OpenZiti's command line looks there. */
     static Path folder() {
-        return Path.of(Objects.requireNonNullElse(System.getenv("TMPDIR"), "/tmp"));
+        String usual = File.separatorChar == '/' ? "/tmp" : System.getProperty("java.io.tmpdir");
+        return Path.of(Objects.requireNonNullElse(System.getenv("TMPDIR"), usual));
     }
 
     /** Makes the socket in a folder of this user, and moves it when nobody else can open it. */
-    private static ServerSocketChannel bind(Path file) throws IOException {
-        Path own = Files.createTempDirectory(folder(), "ziti-");
+    private static ServerSocketChannel bind(Path file, Set<PosixFilePermission> mode) throws IOException {
+        Path own = Files.createTempDirectory(file.resolveSibling(""), "ziti-");
         Path made = own.resolve("s");
         ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             socket.bind(UnixDomainSocketAddress.of(made));
-            Files.setPosixFilePermissions(made, OWNER_ONLY);
+            // Windows has no modes, and a temp folder for each user.
+            if (File.separatorChar == '/') {
+                Files.setPosixFilePermissions(made, mode);
+            }
             Files.move(made, file, StandardCopyOption.ATOMIC_MOVE);
             return socket;
         } catch (IOException | RuntimeException e) {
@@ -189,6 +222,7 @@ public final class ProcessSocket implements AutoCloseable {
                 case VERSION -> write(request, "Java " + Runtime.version() + "\n");
                 case SET_LOG_LEVEL ->
                     write(request, setLogLevel(read(request, 1).get()) + "\n");
+                case TUNNEL_STATUS -> write(request, status.get());
                 case CHANNEL -> serve(request);
                 // The newer request for capabilities has no other answer from a process that does not know it.
                 case 0x16 -> {}
@@ -217,7 +251,7 @@ public final class ProcessSocket implements AutoCloseable {
     private void serve(SocketChannel request) throws IOException {
         byte wanted = read(request, 1).get();
         byte own = info.type().equals("controller") ? CONTROLLER : ROUTER;
-        if (wanted == ANY || wanted == own || wanted == ROUTER && RouterAgent.isPresent()) {
+        if (wanted == ANY || wanted == own && !info.type().equals(TUNNELER) || wanted == ROUTER && RouterAgent.isPresent()) {
             new AgentChannel(request, info.id(), new ClusterRequests(members)).serve();
         } else {
             write(request, "this process is a " + info.type());

@@ -1,0 +1,53 @@
+package io.zitipekko.command.tunnel;
+
+import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.command.Launcher;
+import io.zitipekko.command.TerminalText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The few lines that tell a user, after the start, what a tunneler can reach and what it hosts. */
+final class ServiceSummary {
+    private static final int MAX_SERVICES = 10;
+
+    private ServiceSummary() {}
+
+    static String of(TunnelStatus status) {
+        List<String> lines = new ArrayList<>();
+        for (TunnelStatus.Identity identity : status.identities()) {
+            if (!identity.problem().isEmpty()) {
+                lines.add(identity.key() + " is not connected: " + identity.problem());
+                continue;
+            }
+            List<String> services = Stream.concat(
+                            identity.dialed().stream().map(ServiceSummary::dialed),
+                            identity.hosted().stream().map(ServiceSummary::hosted))
+                    .toList();
+            lines.add("Connected as " + identity.name() + "."
+                    + (services.isEmpty() ? " It has no services yet; new ones work without a restart." : ""));
+            services.stream().limit(MAX_SERVICES).forEach(lines::add);
+            if (services.size() > MAX_SERVICES) {
+                lines.add("  and " + (services.size() - MAX_SERVICES) + " more: see '" + Launcher.typed()
+                        + " tunnel status --all'");
+            }
+        }
+        return lines.stream().map(TerminalText::line).collect(Collectors.joining(System.lineSeparator()));
+    }
+
+    private static String dialed(TunnelStatus.Dialed service) {
+        return "  " + service.service()
+                + (service.addresses().isEmpty()
+                        ? " has no address"
+                        : " is at " + service.addresses().get(0) + ", port " + service.ports().get(0))
+                + (service.problem().isEmpty() ? "" : ": " + service.problem());
+    }
+
+    private static String hosted(TunnelStatus.Hosted service) {
+        return "  " + service.service()
+                + (service.server().isEmpty()
+                        ? " is not hosted: " + service.problem()
+                        : " is hosted here, by the server at " + service.server());
+    }
+}

@@ -1,0 +1,30 @@
+package io.zitipekko.command.tunnel;
+
+import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.command.run.Foreground;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code tunnel socks}. */
+@Command(
+        name = "socks",
+        description = "Offer the services by name through a SOCKS5 and HTTP proxy on loopback. Needs no root, and"
+                + " works on any system.")
+final class SocksCommand implements Callable<Integer> {
+    @Mixin
+    TunnelOptions options = new TunnelOptions();
+
+    @Mixin
+    SocksOptions socks = new SocksOptions();
+
+    @Override
+    public Integer call() {
+        RunningTunnel tunnel = options.start(EngineSettings.BARE.withIntercepts());
+        Foreground.await(tunnel.served());
+        String guide = socks.open(tunnel, new InterceptOptions().stateDirectory(System.getenv()));
+        System.out.println(ServiceSummary.of(tunnel.engine().status()));
+        System.out.println(guide);
+        return tunnel.untilStopped();
+    }
+}

@@ -1,0 +1,145 @@
+package io.zitipekko.command.tunnel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Table;
+import io.zitipekko.command.TerminalText;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * The JSON of a {@link StatusSocket}, for a terminal.
+ *
+ * @param limit rows of each table; the largest int also lifts the limit on values in a cell
+ */
+record StatusText(JsonNode status, int limit, PrintStream out) {
+    private static final int MAX_VALUES = 3;
+
+    void print() {
+        table(List.of("IDENTITY", "FILE", "STATE"), each(status.path("identities")).map(identity -> List.of(
+                text(identity, "name"), text(identity, "key"), state(text(identity, "problem")))));
+        table(List.of("SERVICE", "IDENTITY", "ADDRESSES", "PORTS", "STATE"), rows("dialed", service -> List.of(
+                some(each(service.path("addresses")).map(this::withIp)),
+                ports(service),
+                state(text(service, "problem")))));
+        table(List.of("HOSTED", "IDENTITY", "SERVER", "STATE"), rows("hosted", service -> List.of(
+                text(service, "server"),
+                state((text(service, "problem") + " " + text(service, "failedCheck")).strip()))));
+        out.println();
+        printCounters();
+        List<JsonNode> refusals = new ArrayList<>(each(status.path("refusals")).toList());
+        refusals.sort(Comparator.comparing((JsonNode refusal) -> text(refusal, "time")).reversed());
+        table(List.of("REFUSED AT", "TIMES", "SERVICE", "CLIENT", "REASON"), refusals.stream().map(refusal -> List.of(
+                text(refusal, "time").replaceFirst("\\.\\d+", ""),
+                text(refusal, "count"),
+                text(refusal, "service"),
+                text(refusal, "client"),
+                text(refusal, "reason"))));
+    }
+
+    private void printCounters() {
+        JsonNode counters = status.path("counters");
+        JsonNode interception = status.path("interception");
+        JsonNode dns = interception.path("counters");
+        line("connections", counts(counters, "open", "dialed", "hosted", "refused") + " ("
+                + text(counters, "overLimit") + " by a limit)");
+        line("datagrams", (counters.path("droppedDatagrams").asLong() + dns.path("droppedDatagrams").asLong()) + " dropped");
+        if (status.has("proxy")) {
+            line("proxy", text(status.path("proxy"), "address") + ", PAC file " + text(status.path("proxy"), "pacUrl"));
+        }
+        if (interception.isMissingNode()) {
+            return;
+        }
+        line("name server", some(texts(interception.path("nameServers"))) + "; queries refused by a limit: "
+                + text(dns, "refusedQueries"));
+        line("names", text(dns, "names") + " in " + some(texts(interception.path("pools"))) + "; refused by a limit: "
+                + text(dns, "refusedNames"));
+        JsonNode resolver = interception.path("resolver");
+        String method = text(resolver, "method");
+        line("resolver", switch (text(resolver, "check")) {
+                    case "PASSED" -> "the system asks our name server";
+                    case "FAILED" -> "the system does NOT ask our name server";
+                    default -> "not checked yet";
+                } + (method.isEmpty() ? "" : " (" + method + ")"));
+        Stream.of(
+                        texts(resolver.path("advice")),
+                        texts(interception.path("collisions")).map(route -> "the pool collides with " + route),
+                        Stream.of(text(interception, "problem")).filter(problem -> !problem.isEmpty()))
+                .flatMap(Function.identity())
+                .limit(limit)
+                .forEach(problem -> line("problem", problem));
+    }
+
+    /** One row for each service of each identity. */
+    private Stream<List<String>> rows(String kind, Function<JsonNode, List<String>> cells) {
+        return each(status.path("identities")).flatMap(identity -> each(identity.path(kind))
+                .map(service -> Stream.concat(
+                                Stream.of(text(service, "service"), text(identity, "name")),
+                                cells.apply(service).stream())
+                        .toList()));
+    }
+
+    /** Rows with a problem come first, so that the limit hides none of a few. */
+    private void table(List<String> head, Stream<List<String>> rows) {
+        List<List<String>> all = rows.sorted(
+                        Comparator.comparing(row -> row.get(row.size() - 1).equals("ok")))
+                .toList();
+        if (all.isEmpty()) {
+            return;
+        }
+        Table table = new Table(head.toArray(String[]::new));
+        all.stream().limit(limit).forEach(row -> table.add(row.toArray(String[]::new)));
+        out.println();
+        table.print(out);
+        if (all.size() > limit) {
+            out.println("and " + (all.size() - limit) + " more (--all shows them)");
+        }
+    }
+
+    private String withIp(JsonNode address) {
+        JsonNode ips = status.path("interception").path("addresses").path(address.asText());
+        return address.asText() + (ips.isEmpty() ? "" : " (" + some(texts(ips)) + ")");
+    }
+
+    private String ports(JsonNode service) {
+        String protocols = texts(service.path("protocols")).collect(Collectors.joining("+"));
+        return some(Stream.concat(
+                texts(service.path("ports")).map(port -> protocols + ":" + port), texts(service.path("listening"))));
+    }
+
+    private String some(Stream<String> values) {
+        List<String> all = values.toList();
+        return limit == Integer.MAX_VALUE || all.size() <= MAX_VALUES
+                ? String.join(", ", all)
+                : String.join(", ", all.subList(0, MAX_VALUES)) + " and " + (all.size() - MAX_VALUES) + " more";
+    }
+
+    private void line(String label, String text) {
+        out.println(label + " ".repeat(13 - label.length()) + TerminalText.line(text));
+    }
+
+    private static String counts(JsonNode counters, String... names) {
+        return Stream.of(names).map(name -> text(counters, name) + " " + name).collect(Collectors.joining(", "));
+    }
+
+    private static String state(String problem) {
+        return problem.isEmpty() ? "ok" : problem;
+    }
+
+    private static String text(JsonNode object, String field) {
+        return object.path(field).asText();
+    }
+
+    private static Stream<String> texts(JsonNode list) {
+        return each(list).map(JsonNode::asText);
+    }
+
+    private static Stream<JsonNode> each(JsonNode list) {
+        return StreamSupport.stream(list.spliterator(), false);
+    }
+}

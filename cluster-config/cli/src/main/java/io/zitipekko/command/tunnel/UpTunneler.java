@@ -1,0 +1,66 @@
+package io.zitipekko.command.tunnel;
+
+import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
+import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Launcher;
+import io.zitipekko.command.credentials.CredentialOptions;
+import io.zitipekko.command.run.Foreground;
+import java.nio.file.Path;
+import java.util.Objects;
+import picocli.CommandLine.Mixin;
+
+/** The tunneler of {@code up}, with its options. It intercepts if it can, and otherwise offers the proxy. */
+public final class UpTunneler {
+    @Mixin
+    InterceptOptions intercept = new InterceptOptions();
+
+    @Mixin
+    SocksOptions socks = new SocksOptions();
+
+    @Mixin
+    CredentialOptions credentials = new CredentialOptions();
+
+    /** Blocks until the process is stopped, and returns the exit code. */
+    public int run(Path state, Path identities) {
+        intercept.stateDirectory = Objects.requireNonNullElse(intercept.stateDirectory, state);
+        InterceptionSettings settings = intercept.settings();
+        TunnelOptions options = new TunnelOptions();
+        options.directory = identities;
+        options.credentials = credentials;
+        try {
+            return InterceptCommand.run(options, settings, UpTunneler::announce);
+        } catch (CommandFailure e) {
+            if (!(e.getCause() instanceof InterceptionUnavailableException unavailable)) {
+                throw e;
+            }
+            RunningTunnel tunnel = options.start(settings.applyTo(EngineSettings.BARE, "this identity"));
+            Foreground.await(tunnel.served());
+            String guide = socks.open(tunnel, state);
+            System.out.println(ServiceSummary.of(tunnel.engine().status()));
+            System.out.println("Hosting works, but programs reach services only through a proxy, because "
+                    + reason(unavailable, identities));
+            System.out.println(guide);
+            return tunnel.untilStopped();
+        }
+    }
+
+    private static void announce(TunnelStatus status) {
+        System.out.println(ServiceSummary.of(status));
+        if (System.console() != null) {
+            System.out.println("Leave this running; Ctrl-C disconnects. To run it in the background and at each boot"
+                    + " instead: " + Launcher.typed() + " up --service");
+        }
+    }
+
+    /** The token is spent, so root needs these identities. */
+    private static String reason(InterceptionUnavailableException unavailable, Path identities) {
+        return unavailable.missing() == InterceptionUnavailableException.Missing.CAPABILITY
+                ? "interception needs root or CAP_NET_ADMIN." + System.lineSeparator()
+                        + "To reach them by name from every program, stop this and run: sudo " + Launcher.typed()
+                        + " tunnel run --identity-dir " + Launcher.quoted(identities.toString())
+                : unavailable.getMessage() + ".";
+    }
+}

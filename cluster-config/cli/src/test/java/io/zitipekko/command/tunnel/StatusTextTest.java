@@ -1,0 +1,55 @@
+package io.zitipekko.command.tunnel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class StatusTextTest {
+    private static final TunnelStatus STATUS = new TunnelStatus(
+            List.of(new TunnelStatus.Identity(
+                    "alice.json",
+                    "al\033[2Jice",
+                    "",
+                    IntStream.range(0, 2_000)
+                            .mapToObj(i -> new TunnelStatus.Dialed(
+                                    "web" + i,
+                                    List.of("tcp"),
+                                    List.of("a.ziti", "b.ziti", "c.ziti", "d.ziti"),
+                                    List.of("80"),
+                                    List.of(),
+                                    i == 1_999 ? "a bad config" : ""))
+                            .toList(),
+                    List.of())),
+            new TunnelStatus.Counters(1, 2, 3, 4, 5, 6),
+            List.of());
+
+    private static String text(int limit) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        new StatusText(new ObjectMapper().valueToTree(STATUS), limit, new PrintStream(out, true, StandardCharsets.UTF_8))
+                .print();
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void manyServicesFitOnAScreenThatStillShowsTheProblem() {
+        assertThat(text(20))
+                .containsPattern("web1999 .* c.ziti and 1 more +tcp:80 +a bad config")
+                .contains("and 1980 more", "1 open, 2 dialed, 3 hosted, 4 refused (5 by a limit)", "6 dropped")
+                .doesNotContain("\033");
+        assertThat(text(20).lines()).hasSizeLessThan(35);
+        assertThat(ServiceSummary.of(STATUS)).hasLineCount(12).doesNotContain("\033");
+    }
+
+    @Test
+    void allRowsAndValuesCanBeShown() {
+        assertThat(text(Integer.MAX_VALUE).lines().filter(line -> line.contains("d.ziti")))
+                .hasSize(2_000);
+    }
+}
