@@ -88,3 +88,24 @@ router:
   podAnnotations: {}
   # Extra environment variables, e.g. { name: ZITI_PEKKO_LOG, value: DEBUG } or { name: ZITI_PEKKO_LOG_FORMAT, value: json }.
   env: []
+
+# Hosts the services that its identities may bind, and so makes servers in the cluster reachable. It needs no capability.
+tunneler:
+  replicas: 0
+  # Name of a Secret. Its key 'token' holds what 'invite' printed. Several replicas need an enrollment key ('invite --uses').
+  tokenSecret: ""
+  storage: 100Mi
+  storageClass: ""
+  heap: 256m
+  resources:
+    requests: { cpu: 100m, memory: 384Mi }
+    limits: { memory: 768Mi }
+  nodeSelector: {}
+  tolerations: []
+  topologySpreadConstraints: []
+  # Replaces the default, which prefers different machines.
+  affinity: {}
+  priorityClassName: ""
+  podLabels: {}
+  podAnnotations: {}
+  env: []

@@ -14,6 +14,11 @@ make_deb() {
   cat "$root/NOTICE" "$root/LICENSE" "$tree/THIRD-PARTY.txt" >"$files/usr/share/doc/$name/copyright"
   cp -R "$tree"/{share/{grafana,prometheus},*.md,docs} "$files/usr/share/doc/$name"
   for file in controller router; do filled "$packaging/deb/$file.service" >"$files/usr/lib/systemd/system/$name-$file.service"; done
+  # 'up --service' writes the same files where there is no package.
+  file=$root/cluster-config/cli/src/main/resources/io/zitipekko/command/up/tunnel
+  install -m 644 "$file.service" "$files/usr/lib/systemd/system/$name-tunnel.service"
+  install -D -m 644 "$file.rules" "$files/usr/share/polkit-1/rules.d/50-$name-tunnel.rules"
+  install -D -m 644 "$file.pkla" "$files/var/lib/polkit-1/localauthority/10-vendor.d/$name-tunnel.pkla"
   filled "$packaging/deb/environment" >"$files/etc/default/$name"
   printf '/etc/default/%s\n' "$name" >"$control/conffiles"
   for file in preinst postinst prerm postrm; do
@@ -23,9 +28,10 @@ make_deb() {
   # A later build of the same version is an upgrade, too.
   { filled "$packaging/deb/control" | sed "s:@release@:$version+$(date -u -d "@$epoch" +%Y%m%d%H%M)${commit:+.g${commit/-/.}}:"
     printf 'Maintainer: %s\n' "$(maintainer)"
-    printf 'Depends: adduser, init-system-helpers, libc6 (>= %s), libgcc-s1, libstdc++6, zlib1g\n' "$(c_library "$files/$program/runtime")"
+    printf 'Depends: adduser, init-system-helpers, iproute2, nftables, libc6 (>= %s), libgcc-s1, libstdc++6, zlib1g\n' "$(c_library "$files/$program/runtime")"
+    printf 'Recommends: polkitd | policykit-1\n'
     printf 'Installed-Size: %s\n' "$(du -sk --apparent-size "$files" | cut -f 1)"; } >"$control/control"
-  (cd "$files" && find etc usr -type f -print0 | LC_ALL=C sort -z | xargs -0 md5sum) >"$control/md5sums"
+  (cd "$files" && find etc usr var -type f -print0 | LC_ALL=C sort -z | xargs -0 md5sum) >"$control/md5sums"
   # The format 'ar', with these members in this order.
   printf '2.0\n' >"$work/debian-binary"
   archived "$control" . | gzip -n -3 >"$work/control.tar.gz"

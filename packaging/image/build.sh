@@ -87,6 +87,15 @@ make_system() {
   mkdir -p "$system"/{bin,etc/ssl/certs,usr/lib/locale,proc,dev,sys} "$system$program"
   cp "$shell" "$system/bin/sh"
   for command in cat cp gzip ls mkdir mv rm sed sleep tar; do cp -L "$(command -v "$command")" "$system/bin"; done
+  # For a tunneler that intercepts. nft reads the names of protocols from a file.
+  for command in nft ip setsid; do
+    if library=$(PATH=$PATH:/usr/sbin:/sbin command -v "$command"); then
+      cp -L "$library" "$system/bin"
+    else
+      say "warning: this machine lacks $command, so the image cannot intercept: install nftables, iproute2 and util-linux"
+    fi
+  done
+  [ ! -f /etc/protocols ] || cp -L /etc/protocols "$system/etc"
   { libraries "$system"/bin/* "$tree/runtime/bin/java" "$tree"/runtime/lib/{server/libjvm,libzip,libnet,libnio}.so
     ldd "$shell" | sed -n 's/^[[:space:]]*\(\/[^ ]*\) (.*/\1/p'
     for library in libm.so.6 libpthread.so.0 libdl.so.2 librt.so.1 libresolv.so.2 libnss_files.so.2 libnss_dns.so.2; do

@@ -5,7 +5,7 @@ add_notices() { # IMAGE-FOLDER SHELL
   local system=$1 origins file
   # A package may have registered its file with or without /usr, and by a link or by its target.
   mapfile -t origins < <({ find "$system" -type f -printf '/%P\n' && echo "$2"; } | while read -r file; do
-    printf '%s\n' "$file" "$(readlink -m "$file")"
+    printf '%s\n' "$file" "$(readlink -m "$file")" "${file/#\/bin\//\/sbin\/}"
   done | sed 's:^/usr/:/:; p; s:^:/usr:' | sort -u)
   [ ! -f /etc/os-release ] || cp -L /etc/os-release "$system/etc"
   if dpkg-query -S "$2" >/dev/null 2>&1 || dpkg-query -S "${2#/usr}" >/dev/null 2>&1; then

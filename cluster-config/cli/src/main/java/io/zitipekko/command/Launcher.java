@@ -19,6 +19,12 @@ public final class Launcher {
         return Optional.ofNullable(System.getProperty(SCRIPT));
     }
 
+    /** Returns the script of the package or of the source tree. Empty if Java was started without one. */
+    public static Optional<String> script() {
+        return packaged()
+                .or(() -> Optional.ofNullable(System.getProperty("ziti.clone")).map(clone -> clone + "/ziti-pekko"));
+    }
+
     /** Quotes a word of such a command for a shell. */
     public static String quoted(String word) {
         return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";

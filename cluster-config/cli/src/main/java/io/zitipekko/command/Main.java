@@ -24,6 +24,7 @@ import io.zitipekko.command.pki.PkiCommand;
 import io.zitipekko.command.quickstart.QuickstartCommand;
 import io.zitipekko.command.run.ControllerCommand;
 import io.zitipekko.command.run.RouterCommand;
+import io.zitipekko.command.run.ServiceManager;
 import io.zitipekko.command.server.InviteCommand;
 import io.zitipekko.command.server.ServerCommand;
 import io.zitipekko.command.tunnel.TunnelCommand;
@@ -195,7 +196,7 @@ public final class Main {
             if (System.getenv("ZITI_PEKKO_DEBUG") != null) {
                 e.printStackTrace();
             }
-            return 1;
+            return ServiceManager.exitCodeAfter(e);
         });
         return line;
     }

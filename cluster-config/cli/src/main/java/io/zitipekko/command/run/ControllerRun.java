@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +73,17 @@ public final class ControllerRun {
     }
 
     private ControllerNode start(ControllerConfig config) {
-        ControllerNode started = Foreground.await(ControllerNode.start(config, Clock.systemUTC()));
+        CompletableFuture<ControllerNode> starting =
+                ControllerNode.start(config, Clock.systemUTC()).toCompletableFuture();
+        if (config.cluster().host().isPresent()) {
+            // A member may wait for its cluster without end. That must not block the boot or a package upgrade.
+            CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS).execute(() -> {
+                if (!starting.isDone()) {
+                    ServiceManager.ready();
+                }
+            });
+        }
+        ControllerNode started = Foreground.await(starting);
         synchronized (this) {
             node = started;
         }

@@ -1,5 +1,6 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.config.ConfigException;
 import java.util.Map;
 
 /**
@@ -23,6 +24,16 @@ public final class ServiceManager {
         if (socket != null && !socket.isEmpty()) {
             NotifySocket.send(socket, "READY=1");
         }
+    }
+
+    /** The exit code of a failed command. A restart cannot repair a faulty config file, so a unit then ends as failed. */
+    public static int exitCodeAfter(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConfigException && startsAgain()) {
+                return STAY_STOPPED;
+            }
+        }
+        return 1;
     }
 
     static boolean startsAgain() {

@@ -4,6 +4,7 @@ import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.logging.LogOptions;
+import io.zitipekko.command.tunnel.UpTunneler;
 import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.enroll.Enrollment;
@@ -17,18 +18,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code up [TOKEN]}: enrolls with a token that this machine has not used yet, and then runs what it has enrolled. */
 @Command(
         name = "up",
-        description = "Join a network with the token from 'invite'. Enrolls once; later runs need no token.")
+        description = "Join a network with the token from 'invite'. Enrolls once, and then runs the tunneler or the"
+                + " router. Later runs need no token.")
 public final class UpCommand implements Callable<Integer> {
     private static final int MAX_BYTES = 256 << 10;
 
@@ -54,15 +62,34 @@ public final class UpCommand implements Callable<Integer> {
             description = "For a router: where clients and other routers reach it (default: it only dials out).")
     String address = "";
 
+    @Option(names = "--service", description = "Run as a systemd service, now and at each boot. Needs root.")
+    boolean service;
+
+    @Option(names = "--enroll-only", description = "Enroll, and exit.")
+    boolean enrollOnly;
+
+    @Mixin
+    UpTunneler tunneler = new UpTunneler();
+
     @Mixin
     LogOptions log = new LogOptions();
 
+    @Spec
+    @Nullable
+    CommandSpec command;
+
     @Override
     public Integer call() throws IOException {
+        Optional<String> script = service ? Optional.of(requireService()) : Optional.empty();
         UpHome home = folder == null
-                ? UpHome.usual(System.getenv(), System.getProperty("user.name", ""))
+                ? UpHome.usual(service ? Map.of() : System.getenv(), System.getProperty("user.name", ""))
                 : new UpHome(folder);
-        boolean hasRouter = new UpRouter(home, Optional.empty()).isEnrolled();
+        if (!service && UpService.owns(home) && !UpService.USER.equals(System.getProperty("user.name"))) {
+            throw new CommandFailure(
+                    home.folder() + " belongs to the systemd service: add --service, or choose another --home");
+        }
+        // Root does not read the config file of the service's user.
+        boolean hasRouter = service ? Files.exists(home.routerFile()) : new UpRouter(home, Optional.empty()).isEnrolled();
         boolean hasIdentity = !home.identityFiles().isEmpty();
         Optional<PastedInvitation> token = token(home, hasRouter || hasIdentity);
         boolean forRouter = token.map(PastedInvitation::isForRouter).orElse(hasRouter);
@@ -75,6 +102,10 @@ public final class UpCommand implements Callable<Integer> {
         if (!forRouter && own.isPresent()) {
             throw new CommandFailure("--address is for routers: an identity opens no port");
         }
+        if (script.isPresent()) {
+            new UpService(script.get(), forRouter).install(home, token, own);
+            return 0;
+        }
         Closeable lock = home.lock();
         try (lock) {
             if (forRouter) {
@@ -83,18 +114,24 @@ public final class UpCommand implements Callable<Integer> {
                 if (token.isPresent() && !(home.hasUsed(token.get()) && router.isEnrolled())) {
                     router.enroll(token.get());
                 }
-                return router.run();
+                return enrollOnly ? 0 : router.run();
             }
             if (token.isPresent() && !(home.hasUsed(token.get()) && Files.exists(home.identityFile(token.get())))) {
                 enrollIdentity(home, token.get());
             }
-            return runIdentities(home);
+            return enrollOnly ? 0 : tunneler.run(home.folder(), home.identities());
         }
     }
 
-    private static int runIdentities(UpHome home) throws IOException {
-        home.identityFiles().forEach(System.out::println);
-        return 0;
+    /** The unit runs a plain {@code up}, so other options would be lost. */
+    private String requireService() {
+        for (OptionSpec option : Objects.requireNonNull(command).commandLine().getParseResult().matchedOptions()) {
+            if (!Set.of("--service", "--address").contains(option.longestName())) {
+                throw new CommandFailure("--service does not take " + option.longestName()
+                        + ": leave it out, and change the unit's ExecStart with 'systemctl edit' if you need it");
+            }
+        }
+        return UpService.requirePossible();
     }
 
     private static void enrollIdentity(UpHome home, PastedInvitation token) throws IOException {

@@ -105,7 +105,7 @@ class ServerIT {
 
     /** Returns the identity file. */
     private static Path up(String machine, String token) throws IOException {
-        run("up", token, "--home", machine(machine));
+        run("up", token, "--enroll-only", "--home", machine(machine));
         try (Stream<Path> files = Files.list(Path.of(machine(machine), "identities"))) {
             List<Path> identities =
                     files.filter(file -> file.toString().endsWith(".json")).toList();

@@ -1,0 +1,191 @@
+package io.zitipekko.command.up;
+
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Launcher;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.pki.PkiFolder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * {@code up --service}: hands root's state directory to a systemd unit with a user of its own. That user enrolls, so
+ * that root never writes into a folder which the service controls.
+ *
+ * @param script starts this program
+ * @param router whether the unit runs a router instead of the tunneler
+ */
+record UpService(String script, boolean router) {
+    static final String USER = "ziti-pekko-tunnel";
+
+    private static final String TUNNEL_UNIT = "ziti-pekko-tunnel.service";
+    private static final String ROUTER_UNIT = "ziti-pekko-up-router.service";
+    private static final String PACKAGED_SCRIPT = "/usr/lib/ziti-pekko/bin/ziti-pekko";
+
+    private record Result(boolean ok, String output) {}
+
+    /** Refuses before anything is read or changed. Returns the script. */
+    static String requirePossible() {
+        if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
+            throw new CommandFailure("--service needs systemd, which does not run here: leave it out, and let your"
+                    + " service manager run '" + Launcher.typed() + " up'");
+        }
+        if (!"root".equals(System.getProperty("user.name"))) {
+            throw new CommandFailure("--service needs root: run it with sudo");
+        }
+        return Launcher.script()
+                .orElseThrow(() -> new CommandFailure("--service needs the script 'ziti-pekko': start that, not java"));
+    }
+
+    /** Whether the service has taken this state directory over. */
+    static boolean owns(UpHome home) throws IOException {
+        return Files.exists(home.folder())
+                && Files.getOwner(home.folder()).getName().equals(USER);
+    }
+
+    private String name() {
+        return router ? ROUTER_UNIT : TUNNEL_UNIT;
+    }
+
+    /** @param address for a router; may be empty */
+    void install(UpHome home, Optional<PastedInvitation> token, Optional<String> address) throws IOException {
+        if (!run("", List.of("id", USER)).ok()) {
+            require("useradd", "--system", "--user-group", "--no-create-home", "--shell=/usr/sbin/nologin", USER);
+        }
+        Result trial = run("", asUser("--version"));
+        if (!trial.ok()) {
+            throw new CommandFailure("the user " + USER + " cannot run " + script + " (" + trial.output()
+                    + "): move the program to a folder that all users can read, such as /opt");
+        }
+        if (!owns(home)) {
+            // Fails while root runs 'up' there.
+            home.lock().close();
+            require("chown", "-R", USER + ":", home.folder().toString());
+        }
+        writeFiles();
+        require("systemctl", "daemon-reload");
+        boolean wasRunning =
+                run("", List.of("systemctl", "is-active", "--quiet", name())).ok();
+        require("systemctl", "stop", name());
+        List<String> enroll =
+                asUser("up", "-", "--enroll-only", "--home", home.folder().toString());
+        address.ifPresent(own -> enroll.add("--address=" + own));
+        Result enrolled = run(token.map(PastedInvitation::jwt).orElse(""), enroll);
+        if (!enrolled.ok()) {
+            if (wasRunning) {
+                require("systemctl", "start", name());
+            }
+            throw new CommandFailure(enrolled.output().replaceFirst("(?m)^ziti-pekko: ", ""));
+        }
+        if (!enrolled.output().isEmpty()) {
+            System.out.println(TerminalText.lines(enrolled.output()));
+        }
+        require("systemctl", "enable", "--now", name());
+        System.out.println(name() + " is running, and starts at boot.");
+        System.out.println("  log     journalctl -u " + name());
+        if (!router) {
+            System.out.println("  status  sudo " + Launcher.typed() + " tunnel status");
+        }
+    }
+
+    private void writeFiles() throws IOException {
+        if (router || !script.equals(PACKAGED_SCRIPT)) {
+            PkiFolder.write(Path.of("/etc/systemd/system", name()), unit(), "rw-r--r--");
+        }
+        if (!router && !script.equals(PACKAGED_SCRIPT)) {
+            writeIfRead("/etc/polkit-1/rules.d", "tunnel.rules");
+            writeIfRead("/etc/polkit-1/localauthority/50-local.d", "tunnel.pkla");
+        }
+    }
+
+    /** Each release of polkit has the folder of the format that it reads. */
+    private static void writeIfRead(String folder, String file) throws IOException {
+        if (Files.isDirectory(Path.of(folder))) {
+            PkiFolder.write(Path.of(folder, "50-ziti-pekko-" + file), resource(file), "rw-r--r--");
+        }
+    }
+
+    /** The packaged unit, for this script. */
+    String unit() throws IOException {
+        StringBuilder start = new StringBuilder("ExecStart=" + quoted(script) + " up");
+        environment().forEach(variable -> start.append("\nEnvironment=").append(quoted(variable)));
+        String text = resource("tunnel.service").replace("ExecStart=/usr/bin/ziti-pekko up", start);
+        if (Stream.of(script, System.getProperty("java.home")).anyMatch(path -> path.matches("/(home|root)/.*"))) {
+            text = text.replace("ProtectHome=yes", "ProtectHome=read-only");
+        }
+        if (router) {
+            text = text.replace("ziti-pekko tunneler", "ziti-pekko router")
+                    .replace("identities/*.json", "router.yml")
+                    .replace("CAP_NET_ADMIN CAP_NET_BIND_SERVICE CAP_NET_RAW", "CAP_NET_BIND_SERVICE")
+                    .replaceAll("(?m)^(#.*\n)?(DeviceAllow|RuntimeDirectory\\w*)=.*\n", "")
+                    .replaceAll("(?m)^#.*\n(?=Ambient)", "# Ports below 1024, such as 443.\n")
+                    .replace("PrivateTmp=yes", "# 'agent' commands reach the router there.\nReadWritePaths=/tmp");
+        }
+        return "# Written by 'ziti-pekko up --service'. Change it with 'systemctl edit'.\n" + text;
+    }
+
+    /** A clone needs its JDK, and must not build. */
+    private static List<String> environment() {
+        return Launcher.packaged().isPresent()
+                ? List.of()
+                : List.of("ZITI_PEKKO_NO_BUILD=1", "JAVA_HOME=" + System.getProperty("java.home"));
+    }
+
+    private static String quoted(String word) {
+        if (!word.matches("[^\"'\\\\$\\p{Cntrl}]+")) {
+            throw new CommandFailure("systemd cannot use the path " + word + ": move the program, for example to /opt");
+        }
+        return "\"" + word.replace("%", "%%") + "\"";
+    }
+
+    private static String resource(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(UpService.class.getResourceAsStream(name))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** With the environment of the unit, and none of root's. */
+    private List<String> asUser(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("runuser", "-u", USER, "--", "env", "-i", "PATH=/usr/bin:/bin"));
+        command.addAll(environment());
+        command.add(script);
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    private static void require(String... command) throws IOException {
+        Result result = run("", List.of(command));
+        if (!result.ok()) {
+            throw new CommandFailure("'" + String.join(" ", command) + "' failed: " + result.output());
+        }
+    }
+
+    private static Result run(String input, List<String> command) throws IOException {
+        // After 'su', the PATH lacks the folders of useradd and runuser.
+        List<String> words = new ArrayList<>(List.of("env", "PATH=" + System.getenv("PATH") + ":/usr/sbin:/sbin"));
+        words.addAll(command);
+        Process process = new ProcessBuilder(words)
+                .directory(Path.of("/").toFile())
+                .redirectErrorStream(true)
+                .start();
+        try (InputStream output = process.getInputStream()) {
+            try (OutputStream in = process.getOutputStream()) {
+                in.write(input.getBytes(StandardCharsets.UTF_8));
+            }
+            String text = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+            return new Result(process.waitFor() == 0, text);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(command.get(0) + " was interrupted");
+        }
+    }
+}

@@ -1,0 +1,60 @@
+{{- $own := .Values.tunneler | default dict }}
+{{- if int $own.replicas }}
+{{- if not $own.tokenSecret }}
+{{- fail "tunneler.replicas needs tunneler.tokenSecret: the name of a Secret whose key 'token' holds what 'invite' printed" }}
+{{- end }}
+{{- $name := include "name" . }}
+{{- $home := printf "/var/lib/%s/up" .Chart.Name }}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}-tunneler
+  labels: {{- include "labels" . | nindent 4 }}
+spec:
+  serviceName: {{ $name }}-tunneler
+  replicas: {{ $own.replicas }}
+  podManagementPolicy: Parallel
+  # Its terminators take some seconds.
+  minReadySeconds: 10
+  selector:
+    matchLabels: {{- include "labels" . | nindent 6 }}
+      app.kubernetes.io/component: tunneler
+  template:
+    metadata: {{- include "podMetadata" (dict "root" . "component" "tunneler") | nindent 6 }}
+    spec:
+      {{- include "pod" . | nindent 6 }}
+      {{- include "placement" (dict "root" . "component" "tunneler") | nindent 6 }}
+      initContainers:
+        # Enrolls once. The identity is on a volume, because the tunneler rewrites it when it renews its certificate.
+        - name: enroll
+          {{- include "image" . | nindent 10 }}
+          args: [ up, /run/token/token, --enroll-only, --home, {{ $home }} ]
+          resources: {{ toJson ($own.resources | default dict) }}
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/{{ .Chart.Name }} }
+            - { name: token, mountPath: /run/token, readOnly: true }
+            - { name: tmp, mountPath: /tmp }
+      containers:
+        - name: tunneler
+          {{- include "image" . | nindent 10 }}
+          args: [ tunnel, host, --identity-dir, {{ $home }}/identities ]
+          env:
+            - { name: ZITI_PEKKO_HEAP, value: {{ $own.heap | default "256m" | quote }} }
+            {{- with $own.env }}{{ toYaml . | nindent 12 }}{{ end }}
+          resources: {{ toJson ($own.resources | default dict) }}
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/{{ .Chart.Name }} }
+            - { name: tmp, mountPath: /tmp }
+      volumes:
+        # The Secret may be deleted when all replicas have enrolled.
+        - { name: token, secret: { secretName: {{ quote $own.tokenSecret }}, optional: true } }
+        - { name: tmp, emptyDir: {} }
+  volumeClaimTemplates:
+    - metadata: { name: data }
+      spec:
+        accessModes: [ ReadWriteOnce ]
+        {{- with $own.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources: { requests: { storage: {{ $own.storage | default "100Mi" }} } }
+{{- end }}
