@@ -111,7 +111,8 @@ public final class CredentialOptions {
         JsonNode signers = new ManagementClient(url, List.of(), tls).signers();
         if (!browser && !device && System.console() == null) {
             throw new CommandFailure("the controller also requires a JWT from the external signer '"
-                    + chosen(signers, wanted).path("name").asText() + "', and there is no terminal: add -e FILE, --browser or --device");
+                    + chosen(signers, wanted).path("name").asText()
+                    + "', and there is no terminal: add -e FILE, --browser or --device");
         }
         ExternalProvider provider = provider(chosen(signers, wanted));
         return device ? DeviceLogin.token(provider) : new BrowserLogin().token(provider);

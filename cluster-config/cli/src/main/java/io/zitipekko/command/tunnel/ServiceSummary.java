@@ -40,7 +40,8 @@ final class ServiceSummary {
         return "  " + service.service()
                 + (service.addresses().isEmpty()
                         ? " has no address"
-                        : " is at " + service.addresses().get(0) + ", port " + service.ports().get(0))
+                        : " is at " + service.addresses().get(0) + ", port "
+                                + service.ports().get(0))
                 + (service.problem().isEmpty() ? "" : ": " + service.problem());
     }
 

@@ -70,7 +70,8 @@ final class SocksOptions {
                 throw new CommandFailure(
                         "cannot listen at 127.0.0.1:" + wanted + ": free the port, or choose another --port", taken);
             }
-            System.err.println("port " + wanted + " is taken, so the proxy has another: update your programs' settings");
+            System.err.println(
+                    "port " + wanted + " is taken, so the proxy has another: update your programs' settings");
             return Foreground.await(
                     LocalProxy.open(tunnel.system(), tunnel.engine().dials(), 0, password));
         }
@@ -96,7 +97,8 @@ final class SocksOptions {
     /** It holds no password, because a service's output goes to its log. */
     private static String guide(LocalProxy.Listening proxy, Optional<Path> file) {
         String at = proxy.address();
-        String login = file.map(path -> "me:$(cat " + Launcher.quoted(path.toString()) + ")").orElse("");
+        String login = file.map(path -> "me:$(cat " + Launcher.quoted(path.toString()) + ")")
+                .orElse("");
         return String.join(
                 System.lineSeparator(),
                 "The SOCKS5 and HTTP proxy at " + at + " leads to your services. "

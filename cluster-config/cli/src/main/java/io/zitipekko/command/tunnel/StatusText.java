@@ -21,51 +21,78 @@ record StatusText(JsonNode status, int limit, PrintStream out) {
     private static final int MAX_VALUES = 3;
 
     void print() {
-        table(List.of("IDENTITY", "FILE", "STATE"), each(status.path("identities")).map(identity -> List.of(
-                text(identity, "name"), text(identity, "key"), state(text(identity, "problem")))));
-        table(List.of("SERVICE", "IDENTITY", "ADDRESSES", "PORTS", "STATE"), rows("dialed", service -> List.of(
-                some(each(service.path("addresses")).map(this::withIp)),
-                ports(service),
-                state(text(service, "problem")))));
-        table(List.of("HOSTED", "IDENTITY", "SERVER", "STATE"), rows("hosted", service -> List.of(
-                text(service, "server"),
-                state((text(service, "problem") + " " + text(service, "failedCheck")).strip()))));
+        table(
+                List.of("IDENTITY", "FILE", "STATE"),
+                each(status.path("identities"))
+                        .map(identity -> List.of(
+                                text(identity, "name"), text(identity, "key"), state(text(identity, "problem")))));
+        table(
+                List.of("SERVICE", "IDENTITY", "ADDRESSES", "PORTS", "STATE"),
+                rows(
+                        "dialed",
+                        service -> List.of(
+                                some(each(service.path("addresses")).map(this::withIp)),
+                                ports(service),
+                                state(text(service, "problem")))));
+        table(
+                List.of("HOSTED", "IDENTITY", "SERVER", "STATE"),
+                rows(
+                        "hosted",
+                        service -> List.of(
+                                text(service, "server"),
+                                state((text(service, "problem") + " " + text(service, "failedCheck")).strip()))));
         out.println();
         printCounters();
         List<JsonNode> refusals = new ArrayList<>(each(status.path("refusals")).toList());
-        refusals.sort(Comparator.comparing((JsonNode refusal) -> text(refusal, "time")).reversed());
-        table(List.of("REFUSED AT", "TIMES", "SERVICE", "CLIENT", "REASON"), refusals.stream().map(refusal -> List.of(
-                text(refusal, "time").replaceFirst("\\.\\d+", ""),
-                text(refusal, "count"),
-                text(refusal, "service"),
-                text(refusal, "client"),
-                text(refusal, "reason"))));
+        refusals.sort(Comparator.comparing((JsonNode refusal) -> text(refusal, "time"))
+                .reversed());
+        table(
+                List.of("REFUSED AT", "TIMES", "SERVICE", "CLIENT", "REASON"),
+                refusals.stream()
+                        .map(refusal -> List.of(
+                                text(refusal, "time").replaceFirst("\\.\\d+", ""),
+                                text(refusal, "count"),
+                                text(refusal, "service"),
+                                text(refusal, "client"),
+                                text(refusal, "reason"))));
     }
 
     private void printCounters() {
         JsonNode counters = status.path("counters");
         JsonNode interception = status.path("interception");
         JsonNode dns = interception.path("counters");
-        line("connections", counts(counters, "open", "dialed", "hosted", "refused") + " ("
-                + text(counters, "overLimit") + " by a limit)");
-        line("datagrams", (counters.path("droppedDatagrams").asLong() + dns.path("droppedDatagrams").asLong()) + " dropped");
+        line(
+                "connections",
+                counts(counters, "open", "dialed", "hosted", "refused") + " (" + text(counters, "overLimit")
+                        + " by a limit)");
+        line(
+                "datagrams",
+                (counters.path("droppedDatagrams").asLong()
+                                + dns.path("droppedDatagrams").asLong()) + " dropped");
         if (status.has("proxy")) {
             line("proxy", text(status.path("proxy"), "address") + ", PAC file " + text(status.path("proxy"), "pacUrl"));
         }
         if (interception.isMissingNode()) {
             return;
         }
-        line("name server", some(texts(interception.path("nameServers"))) + "; queries refused by a limit: "
-                + text(dns, "refusedQueries"));
-        line("names", text(dns, "names") + " in " + some(texts(interception.path("pools"))) + "; refused by a limit: "
-                + text(dns, "refusedNames"));
+        line(
+                "name server",
+                some(texts(interception.path("nameServers"))) + "; queries refused by a limit: "
+                        + text(dns, "refusedQueries"));
+        line(
+                "names",
+                text(dns, "names") + " in " + some(texts(interception.path("pools"))) + "; refused by a limit: "
+                        + text(dns, "refusedNames"));
         JsonNode resolver = interception.path("resolver");
         String method = text(resolver, "method");
-        line("resolver", switch (text(resolver, "check")) {
-                    case "PASSED" -> "the system asks our name server";
-                    case "FAILED" -> "the system does NOT ask our name server";
-                    default -> "not checked yet";
-                } + (method.isEmpty() ? "" : " (" + method + ")"));
+        line(
+                "resolver",
+                switch (text(resolver, "check")) {
+                            case "PASSED" -> "the system asks our name server";
+                            case "FAILED" -> "the system does NOT ask our name server";
+                            default -> "not checked yet";
+                        }
+                        + (method.isEmpty() ? "" : " (" + method + ")"));
         Stream.of(
                         texts(resolver.path("advice")),
                         texts(interception.path("collisions")).map(route -> "the pool collides with " + route),
@@ -77,8 +104,8 @@ record StatusText(JsonNode status, int limit, PrintStream out) {
 
     /** One row for each service of each identity. */
     private Stream<List<String>> rows(String kind, Function<JsonNode, List<String>> cells) {
-        return each(status.path("identities")).flatMap(identity -> each(identity.path(kind))
-                .map(service -> Stream.concat(
+        return each(status.path("identities"))
+                .flatMap(identity -> each(identity.path(kind)).map(service -> Stream.concat(
                                 Stream.of(text(service, "service"), text(identity, "name")),
                                 cells.apply(service).stream())
                         .toList()));

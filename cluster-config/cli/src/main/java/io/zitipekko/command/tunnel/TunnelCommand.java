@@ -16,7 +16,13 @@ import picocli.CommandLine.Parameters;
 
 /** {@code tunnel …}: a tunneler that follows the services' configs. */
 @Command(name = "tunnel", description = "Connect unmodified programs to services, by their configs.")
-@Subcommands({InterceptCommand.class, SocksCommand.class, TunnelCommand.Host.class, TunnelCommand.Proxy.class, TunnelStatusCommand.class})
+@Subcommands({
+    InterceptCommand.class,
+    SocksCommand.class,
+    TunnelCommand.Host.class,
+    TunnelCommand.Proxy.class,
+    TunnelStatusCommand.class
+})
 public final class TunnelCommand {
     private TunnelCommand() {}
 

@@ -89,7 +89,8 @@ public final class UpCommand implements Callable<Integer> {
                     home.folder() + " belongs to the systemd service: add --service, or choose another --home");
         }
         // Root does not read the config file of the service's user.
-        boolean hasRouter = service ? Files.exists(home.routerFile()) : new UpRouter(home, Optional.empty()).isEnrolled();
+        boolean hasRouter =
+                service ? Files.exists(home.routerFile()) : new UpRouter(home, Optional.empty()).isEnrolled();
         boolean hasIdentity = !home.identityFiles().isEmpty();
         Optional<PastedInvitation> token = token(home, hasRouter || hasIdentity);
         boolean forRouter = token.map(PastedInvitation::isForRouter).orElse(hasRouter);
@@ -125,7 +126,8 @@ public final class UpCommand implements Callable<Integer> {
 
     /** The unit runs a plain {@code up}, so other options would be lost. */
     private String requireService() {
-        for (OptionSpec option : Objects.requireNonNull(command).commandLine().getParseResult().matchedOptions()) {
+        for (OptionSpec option :
+                Objects.requireNonNull(command).commandLine().getParseResult().matchedOptions()) {
             if (!Set.of("--service", "--address").contains(option.longestName())) {
                 throw new CommandFailure("--service does not take " + option.longestName()
                         + ": leave it out, and change the unit's ExecStart with 'systemctl edit' if you need it");

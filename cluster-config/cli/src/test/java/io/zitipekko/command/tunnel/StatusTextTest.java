@@ -32,7 +32,10 @@ class StatusTextTest {
 
     private static String text(int limit) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new StatusText(new ObjectMapper().valueToTree(STATUS), limit, new PrintStream(out, true, StandardCharsets.UTF_8))
+        new StatusText(
+                        new ObjectMapper().valueToTree(STATUS),
+                        limit,
+                        new PrintStream(out, true, StandardCharsets.UTF_8))
                 .print();
         return out.toString(StandardCharsets.UTF_8);
     }

@@ -97,7 +97,8 @@ public final class AgentProcess {
             throw new NodeException(
                     Files.exists(service) && !Files.isReadable(service)
                             ? "only root and the group ziti-pekko-tunnel may ask the tunneler's service: use sudo"
-                            : "no running tunneler found" + pid.map(id -> " with process id " + id).orElse("")
+                            : "no running tunneler found"
+                                    + pid.map(id -> " with process id " + id).orElse("")
                                     + ": start one with 'up' or 'tunnel', or use sudo if another user runs it");
         }
         return found;

@@ -88,7 +88,8 @@ public final class ProcessSocket implements AutoCloseable {
     private final Set<PosixFilePermission> mode;
     private final Semaphore places = new Semaphore(MOST_REQUESTS);
 
-    private ProcessSocket(Path file, ProcessInfo info, MemberCalls members, Supplier<String> status) throws IOException {
+    private ProcessSocket(Path file, ProcessInfo info, MemberCalls members, Supplier<String> status)
+            throws IOException {
         this.mode = file.startsWith(SERVICE_FOLDER) ? PosixFilePermissions.fromString("rwxrwx---") : OWNER_ONLY;
         this.socket = bind(file, mode);
         this.status = status;
@@ -131,7 +132,8 @@ public final class ProcessSocket implements AutoCloseable {
             return Optional.of(opened);
         } catch (IOException | UnsupportedOperationException e) {
             TAKEN.set(false);
-            LOG.warn("'agent' commands and 'tunnel status' will not find this process: {}: {}", file, Explanation.of(e));
+            LOG.warn(
+                    "'agent' commands and 'tunnel status' will not find this process: {}: {}", file, Explanation.of(e));
             return Optional.empty();
         }
     }
@@ -251,7 +253,9 @@ public final class ProcessSocket implements AutoCloseable {
     private void serve(SocketChannel request) throws IOException {
         byte wanted = read(request, 1).get();
         byte own = info.type().equals("controller") ? CONTROLLER : ROUTER;
-        if (wanted == ANY || wanted == own && !info.type().equals(TUNNELER) || wanted == ROUTER && RouterAgent.isPresent()) {
+        if (wanted == ANY
+                || wanted == own && !info.type().equals(TUNNELER)
+                || wanted == ROUTER && RouterAgent.isPresent()) {
             new AgentChannel(request, info.id(), new ClusterRequests(members)).serve();
         } else {
             write(request, "this process is a " + info.type());

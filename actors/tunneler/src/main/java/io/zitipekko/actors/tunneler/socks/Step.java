@@ -24,10 +24,6 @@ sealed interface Step {
      * @param early the first bytes for the server
      * @param rest returns the start of the client's later bytes that the server may get. Once it cuts, nothing follows
      */
-    record Connect(
-            InetSocketAddress target,
-            ByteString granted,
-            ByteString early,
-            UnaryOperator<ByteString> rest)
+    record Connect(InetSocketAddress target, ByteString granted, ByteString early, UnaryOperator<ByteString> rest)
             implements Step {}
 }

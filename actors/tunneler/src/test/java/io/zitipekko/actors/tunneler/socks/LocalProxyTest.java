@@ -262,7 +262,8 @@ final class LocalProxyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\5\2\0\2", "CONNECT web.ziti:80 HTTP/1.1\n\n", "GET /proxy.pac HTTP/1.1\nHost: localhost\n\n"})
+    @ValueSource(
+            strings = {"\5\2\0\2", "CONNECT web.ziti:80 HTTP/1.1\n\n", "GET /proxy.pac HTTP/1.1\nHost: localhost\n\n"})
     void anotherUserIsRefused(String request) {
         ByteString bytes = ByteString.fromString(request);
 
