@@ -27,6 +27,7 @@ import io.zitipekko.command.run.RouterCommand;
 import io.zitipekko.command.run.ServiceManager;
 import io.zitipekko.command.server.InviteCommand;
 import io.zitipekko.command.server.ServerCommand;
+import io.zitipekko.command.tunnel.ExecCommand;
 import io.zitipekko.command.tunnel.TunnelCommand;
 import io.zitipekko.command.up.UpCommand;
 import io.zitipekko.transport.provider.NativeCryptography;
@@ -68,6 +69,7 @@ import picocli.CommandLine.Command;
     ProxyCommand.class,
     HostCommand.class,
     TunnelCommand.class,
+    ExecCommand.class,
     ExplainCommand.class,
     PingCommand.class,
     StatusCommand.class,
@@ -116,7 +118,7 @@ public final class Main {
             Security.setProperty("networkaddress.cache.negative.ttl", "1");
         }
         List<String> command = Shortcuts.usual(args);
-        if (command.get(0).equals("quickstart")) {
+        if (Set.of("quickstart", "exec").contains(command.get(0))) {
             QuickstartCommand.quietenNodes();
         }
         boolean node = Set.of("controller", "router").contains(command.get(0));

@@ -2,6 +2,7 @@ package io.zitipekko.config;
 
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.RouterSettings;
+import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.config.section.ChannelSection;
 import io.zitipekko.config.section.FixedLimits;
 import io.zitipekko.config.section.FleetSection;
@@ -164,7 +165,7 @@ public final class RouterConfigReader {
                 basics.proxy(),
                 ctrl.text("bind").map(LocalInterface::new));
         Supplier<Identity> reloading = ReloadingIdentity.start(config, clock);
-        Optional<RouterSettings.Edge> edge = edge(identity, reloading, clock);
+        Optional<RouterSettings.Edge> edge = edge(identity, reloading, basics.endpointsFile(), clock);
         RouterSettings settings = new RouterSettings(
                 new RouterId(identity.token()),
                 reloading,
@@ -228,7 +229,8 @@ public final class RouterConfigReader {
                 .orElseGet(() -> new HttpProxy(address.host(), address.port(), Optional.empty())));
     }
 
-    private Optional<RouterSettings.Edge> edge(Identity identity, Supplier<Identity> router, Clock clock) {
+    private Optional<RouterSettings.Edge> edge(
+            Identity identity, Supplier<Identity> router, Path endpointsFile, Clock clock) {
         Optional<Section> edge = root.section("edge");
         List<RouterSettings.EdgeListener> listeners = new ArrayList<>();
         edge.ifPresent(section -> section.tolerate("csr"));
@@ -240,7 +242,9 @@ public final class RouterConfigReader {
                 List<String> hints = new ArrayList<>();
                 Section options =
                         s.section("options").orElseGet(() -> new Section(s.at("options"), Map.of(), List.of()));
-                tunnel = Optional.of(TunnelSection.read(options, hints));
+                // The router can write beside its list of controllers.
+                tunnel = Optional.of(TunnelSection.read(
+                        options, endpointsFile.resolveSibling(InterceptionSettings.ADDRESS_FILE), hints));
                 hints.forEach(hint -> warnings.add(file + ": " + hint));
                 continue;
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.RouterSettings;
+import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.HttpProxy;
@@ -303,10 +304,49 @@ final class RouterConfigReaderTest {
                 "listeners[1].options.services: 'web'",
                 "SERVICE:PORT");
 
-        assertThat(read(FULL.replace("mode: host", "mode: tproxy")).tunnel()).isPresent();
-        assertThat(read(FULL.replace("    options:\n      mode: host\n", "")).tunnel())
+        assertThat(read(FULL.replace("mode: host", "mode: tproxy"))
+                        .tunnel()
+                        .orElseThrow()
+                        .interception())
                 .isPresent();
-        assertThat(warnings).anyMatch(w -> w.contains("tproxy") && w.contains("mode: proxy"));
+        assertThat(read(FULL.replace("    options:\n      mode: host\n", ""))
+                        .tunnel()
+                        .orElseThrow()
+                        .interception())
+                .isPresent();
+    }
+
+    @Test
+    void readsTheOptionsOfInterception() throws IOException {
+        InterceptionSettings settings = interception(
+                        "tproxy",
+                        "lanIf: [eth1, eth2]",
+                        "resolver: [udp://192.168.1.1:53, 'udp://:5353']",
+                        "dnsSvcIpRange: 198.18.0.1/15",
+                        "dnsUpstream: tcp://10.0.0.2:53",
+                        "dnsUnanswerable: ServFail")
+                .orElseThrow();
+
+        assertThat(settings.lanInterfaces()).containsExactly("eth1", "eth2");
+        assertThat(settings.pool()).hasToString("198.18.0.0/15");
+        assertThat(settings.nameServer())
+                .hasToString("NameServerSettings[addresses=[/192.168.1.1:53, /0.0.0.0:5353],"
+                        + " upstreams=[tcp://10.0.0.2:53], mode=PARALLEL, unanswerable=SERVFAIL]");
+    }
+
+    @Test
+    void aRouterWithOptionsThatItCannotInterceptWithStillStarts() throws IOException {
+        assertThat(interception("tproxy", "resolver: file:///etc/hosts")).isEmpty();
+        assertThat(warnings).anyMatch(w -> w.contains("only hosts, because of resolver: 'file:///etc/hosts'"));
+        assertThat(interception("tproxy:/opt/zfw")).isEmpty();
+        assertThat(warnings).anyMatch(w -> w.contains("only hosts, because it runs no diverter"));
+    }
+
+    private Optional<InterceptionSettings> interception(String mode, String... options) throws IOException {
+        return read(FULL.replace("mode: host", "mode: " + mode + "\n      " + String.join("\n      ", options)))
+                .tunnel()
+                .orElseThrow()
+                .interception();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.zitipekko.actors.router;
 
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.port.PortSettings;
 import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.transport.address.TransportAddress;
@@ -305,14 +306,21 @@ public record RouterSettings(
      * @param offersServices whether it opens ports that lead to services: these, and those of configs {@code proxy.v1}
      * @param xgress options of its circuits
      * @param udpIdle time without datagrams after which a client's circuit ends
+     * @param interception present in the mode {@code tproxy}
      */
-    public record Tunnel(boolean offersServices, List<ServicePort> ports, XgressOptions xgress, Duration udpIdle) {
+    public record Tunnel(
+            boolean offersServices,
+            List<ServicePort> ports,
+            XgressOptions xgress,
+            Duration udpIdle,
+            Optional<InterceptionSettings> interception) {
         public Tunnel {
             ports = List.copyOf(ports);
         }
 
         /** A tunneler that only hosts. */
-        public static final Tunnel HOST = new Tunnel(false, List.of(), XgressOptions.DEFAULTS, PortSettings.UDP_IDLE);
+        public static final Tunnel HOST =
+                new Tunnel(false, List.of(), XgressOptions.DEFAULTS, PortSettings.UDP_IDLE, Optional.empty());
     }
 
     /**

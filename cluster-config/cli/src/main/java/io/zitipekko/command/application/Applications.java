@@ -94,6 +94,12 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
         return login(identity, proof, adjust, true);
     }
 
+    /** As {@link #login}, but it fails at once without a controller, and leaves the file as it is. */
+    public static Function<ActorSystem<?>, CompletionStage<ZitiContext>> loginOnce(
+            Path identity, CredentialOptions proof) {
+        return login(identity, proof, UnaryOperator.identity(), false);
+    }
+
     private static Function<ActorSystem<?>, CompletionStage<ZitiContext>> login(
             Path identity, CredentialOptions proof, UnaryOperator<LoginOptions> adjust, boolean lasting) {
         ZitiIdentityFile file;

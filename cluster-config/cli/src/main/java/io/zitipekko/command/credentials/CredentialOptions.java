@@ -60,6 +60,10 @@ public final class CredentialOptions {
     @Option(names = "--no-oidc", description = "Use a legacy API session, even if the controller supports OIDC.")
     boolean stored;
 
+    public Optional<Path> tokenFile() {
+        return Optional.of(tokenFile).filter(file -> !file.toString().isEmpty());
+    }
+
     /** Whether the options say how to get a token of an identity provider. */
     public boolean hasToken() {
         return !tokenFile.toString().isEmpty() || browser || device;

@@ -14,8 +14,6 @@ import picocli.CommandLine.Option;
 
 /** The options of commands that intercept. */
 public final class InterceptOptions {
-    private static final String ADDRESS_FILE = "tunnel-addresses";
-
     @Option(
             names = {"-r", "--resolver"},
             paramLabel = "URL",
@@ -91,7 +89,7 @@ public final class InterceptOptions {
         try {
             return InterceptionSettings.parse(
                     name -> values.getOrDefault(name, List.of()),
-                    Optional.of(stateDirectory(System.getenv()).resolve(ADDRESS_FILE)),
+                    Optional.of(stateDirectory(System.getenv()).resolve(InterceptionSettings.ADDRESS_FILE)),
                     Duration.ofSeconds(udpIdleSeconds));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure("--" + e.getMessage(), e);
@@ -108,7 +106,7 @@ public final class InterceptOptions {
         if (!ofUnit.isEmpty()) {
             return Path.of(ofUnit);
         }
-        return (ofUser.isEmpty() ? Path.of(System.getProperty("user.home"), ".local", "state") : Path.of(ofUser))
-                .resolve("ziti-pekko");
+        String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
+        return (ofUser.isEmpty() ? Path.of(home, ".local", "state") : Path.of(ofUser)).resolve("ziti-pekko");
     }
 }

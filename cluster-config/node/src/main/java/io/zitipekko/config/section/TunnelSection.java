@@ -1,9 +1,13 @@
 package io.zitipekko.config.section;
 
 import io.zitipekko.actors.router.RouterSettings.Tunnel;
+import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.config.ConfigException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads a router's listener {@code tunnel} (protocol/07 section 13). */
 public final class TunnelSection {
@@ -13,43 +17,50 @@ public final class TunnelSection {
      * The settings of the tunneler.
      *
      * @param options {@code options} of the listener
-     * @param warnings get a hint if this mode is not supported
+     * @param addressFile where the mode {@code tproxy} keeps the addresses of names
+     * @param warnings get a hint for each option that has no effect
      */
-    public static Tunnel read(Section options, List<String> warnings) {
-        options.ignore(
-                "svcPollRate",
-                "resolver",
-                "dnsSvcIpRange",
-                "dnsUpstream",
-                "dnsUpstreamMode",
-                "dnsUnanswerable",
-                "lanIf",
-                "udpCheckInterval");
+    public static Tunnel read(Section options, Path addressFile, List<String> warnings) {
+        options.ignore("svcPollRate", "udpCheckInterval");
         String mode = options.text("mode").orElse("tproxy");
+        Duration udpIdle = options.duration("udpIdleTimeout")
+                .filter(idle -> idle.toSeconds() >= 5)
+                .orElse(Tunnel.HOST.udpIdle());
         List<ServicePort> ports = List.of();
+        Optional<InterceptionSettings> interception = Optional.empty();
         if (mode.equals("proxy")) {
             ports = options.texts("services").stream()
                     .map(text -> port(options.at("services"), text))
                     .toList();
-        } else if (mode.equals("tproxy") || mode.startsWith("tproxy:")) {
-            warnings.add(options.at("mode")
-                    + ": this router hosts services, but does not intercept connections with the packet filter as"
-                    + " mode tproxy asks: expose services on fixed ports with mode: proxy, or run ziti-edge-tunnel"
-                    + " on this machine");
+        } else if (mode.equals("tproxy")) {
+            try {
+                interception =
+                        Optional.of(InterceptionSettings.parse(options::texts, Optional.of(addressFile), udpIdle));
+            } catch (IllegalArgumentException | ConfigException e) {
+                // Release 0.1.0 started with any value.
+                warnings.add(options.at("mode") + ": this router only hosts, because of " + e.getMessage());
+            }
+        } else if (mode.startsWith("tproxy:")) {
+            warnings.add(options.at("mode") + ": this router only hosts, because it runs no diverter: use mode: tproxy"
+                    + " to intercept with nftables");
         } else if (!mode.equals("host")) {
             throw options.wrong("mode", mode, "host, proxy or tproxy");
+        }
+        if (interception.isEmpty()) {
+            options.ignore(
+                    "resolver",
+                    "dnsSvcIpRange",
+                    "dnsUpstream",
+                    "dnsUpstreamMode",
+                    "dnsUnanswerable",
+                    "systemResolver",
+                    "lanIf");
         }
         if (!mode.equals("proxy") && options.has("services")) {
             warnings.add(options.at("services") + " has no effect without mode: proxy");
             options.tolerate("services");
         }
-        return new Tunnel(
-                mode.equals("proxy"),
-                ports,
-                XgressSection.read(options),
-                options.duration("udpIdleTimeout")
-                        .filter(idle -> idle.toSeconds() >= 5)
-                        .orElse(Tunnel.HOST.udpIdle()));
+        return new Tunnel(mode.equals("proxy"), ports, XgressSection.read(options), udpIdle, interception);
     }
 
     private static ServicePort port(String key, String text) {

@@ -9,6 +9,7 @@ import io.zitipekko.actors.tunneler.host.HostSettings;
 import io.zitipekko.actors.tunneler.port.PortSettings;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -23,6 +24,7 @@ public final class Tunneler implements AutoCloseable {
     private final Engine engine;
     private final EgressDialer dialer;
     private final Registration controllers;
+    private final Optional<RouterInterception> interception;
 
     private Tunneler(ActorContext<?> parent, TunnelParts parts) {
         ActorRef<TerminatorAnnouncer.Command> announcer = parent.spawn(
@@ -34,6 +36,10 @@ public final class Tunneler implements AutoCloseable {
                 .onChange(controller -> announcer.tell(TerminatorAnnouncer.ControllerConnected.INSTANCE));
         this.engine = Engine.start(parent, settings(parts));
         engine.add(parts.router().value(), new RouterOverlay(parts, terminators, announcer));
+        this.interception = parts.settings()
+                .interception()
+                .map(settings -> new RouterInterception(parent.getSystem(), engine, settings));
+        interception.ifPresent(RouterInterception::start);
     }
 
     /** Starts its actors. */
@@ -44,6 +50,9 @@ public final class Tunneler implements AutoCloseable {
     private static EngineSettings settings(TunnelParts parts) {
         RouterSettings.Tunnel tunnel = parts.settings();
         EngineSettings hosting = EngineSettings.BARE.withClock(parts.clock()).withHosting(HostSettings.BY_CONFIGS);
+        if (tunnel.interception().isPresent()) {
+            return tunnel.interception().get().applyTo(hosting, "this router");
+        }
         return tunnel.offersServices()
                 ? hosting.withPorts(new PortSettings(tunnel.ports(), "0.0.0.0", tunnel.udpIdle(), "this router"))
                 : hosting;
@@ -62,6 +71,7 @@ public final class Tunneler implements AutoCloseable {
     /** Stops to follow the model. The actors stop with their parent. */
     @Override
     public void close() {
+        interception.ifPresent(RouterInterception::close);
         engine.close();
         controllers.close();
     }

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.config;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.actors.tunneler.dns.HostNames;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -10,11 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The addresses at which programs reach a service. Names are in lower case, without a dot at their end.
+ * The addresses at which programs reach a service. Names are {@linkplain HostNames#normalized normalized}.
  *
  * @param domains those of the wildcards: {@code example.com} for {@code *.example.com}
  * @param sources only these clients are intercepted; empty for all
@@ -37,8 +37,6 @@ public record Intercept(
     /** Each pair of an address and a port range is an entry of the index, and of a packet filter. */
     private static final int MAX_PAIRS = 100_000;
 
-    private static final int MAX_NAME = 253;
-    private static final Pattern NAME = Pattern.compile("[a-z0-9_-]{1,63}(\\.[a-z0-9_-]{1,63})*");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public Intercept {
@@ -137,12 +135,9 @@ public record Intercept(
     }
 
     private static String name(String text, String address) {
-        String name = normalized(text);
-        if (name.length() > MAX_NAME || !NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("address '" + address
-                    + "' (expected: a host name, a wildcard such as *.example.com, an IP address or a network)");
-        }
-        return name;
+        return HostNames.normalized(text)
+                .orElseThrow(() -> new IllegalArgumentException("address '" + address
+                        + "' (expected: a host name, a wildcard such as *.example.com, an IP address or a network)"));
     }
 
     /** A host name in the form in which this record has its names. */

@@ -3,12 +3,17 @@ package io.zitipekko.actors.tunneler.health;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.transport.dial.DialException;
 import io.zitipekko.transport.dial.TcpDialer;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Proxy;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -60,6 +65,9 @@ public final class ServerProbes {
             X509TrustManager trusted = trust.get();
             known = new OkHttpClient.Builder()
                     .proxy(Proxy.NO_PROXY)
+                    // A check must reach the server itself, even if this process intercepts its name or address.
+                    .dns(this::addresses)
+                    .socketFactory(new ExemptSockets())
                     .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
                     .sslSocketFactory(SystemRoots.tls(trusted).getSocketFactory(), trusted)
                     // The time-out of the check limits the whole call.
@@ -70,6 +78,14 @@ public final class ServerProbes {
             http = known;
         }
         return known;
+    }
+
+    private List<InetAddress> addresses(String host) throws UnknownHostException {
+        try {
+            return TcpDialer.get(system).addresses(host).toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw new UnknownHostException(Explanation.of(e));
+        }
     }
 
     /** The reason why the server has failed; empty if it is healthy. Never fails. */

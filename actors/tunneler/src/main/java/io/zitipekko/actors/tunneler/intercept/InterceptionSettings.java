@@ -35,6 +35,9 @@ public record InterceptionSettings(
         List<String> lanInterfaces,
         Optional<Path> addressFile,
         Duration udpIdle) {
+    /** The usual name of the address file. */
+    public static final String ADDRESS_FILE = "tunnel-addresses";
+
     /** How the system's resolver gets to know our name server. */
     public enum Registration {
         /** By the first method that works. */

@@ -32,7 +32,7 @@ final class LoginFiles {
     private LoginFiles() {}
 
     /** Reads {@code HOME} first, because the JDK ignores it and takes the home folder from the system's user database. */
-    private static Path folder() {
+    static Path folder() {
         String own = System.getProperty(SavedLogin.FOLDER, System.getenv().getOrDefault("ZITI_CONFIG_DIR", ""));
         String home = System.getenv().getOrDefault("HOME", "");
         return own.isBlank()

@@ -65,6 +65,11 @@ public record SavedLogin(
     /** System property for the folder. It precedes the environment variables, so that one process can use several log-ins. */
     public static final String FOLDER = "ziti.login.folder";
 
+    /** The folder of all saved logins. */
+    public static Path folder() {
+        return LoginFiles.folder();
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(SavedLogin.class);
     private static final ObjectMapper JSON = new ObjectMapper();
     /** Shortest remaining time of a token at the start of a command, so that it does not expire before the command ends. */

@@ -1,0 +1,109 @@
+package io.zitipekko.actors.tunneler.intercept;
+
+import io.zitipekko.actors.tunneler.dial.Dials;
+import io.zitipekko.actors.tunneler.dns.AddressPool;
+import io.zitipekko.actors.tunneler.dns.Forwarding;
+import io.zitipekko.actors.tunneler.dns.NameServer;
+import io.zitipekko.actors.tunneler.dns.PoolRange;
+import io.zitipekko.actors.tunneler.overlay.Circuit;
+import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.actors.tunneler.port.PortSettings;
+import io.zitipekko.actors.tunneler.sandbox.Job;
+import io.zitipekko.actors.tunneler.sandbox.Sandbox;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.util.ByteString;
+
+/** A command in a {@link Sandbox} that reaches an engine's services and nothing else. No other name exists for it. */
+public final class SandboxedCommand implements AutoCloseable {
+    /** What a command sends just before its exit may still be in the kernel. */
+    private static final Executor AFTER_A_MOMENT = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+
+    private static final Duration LONGEST_DRAIN = Duration.ofSeconds(10);
+
+    private final Dials dials;
+    private final InterceptedClients clients;
+    private final Sandbox sandbox;
+    private final Runnable unsubscribe;
+
+    /** One for each flow that has not yet handed all of the command's data to an open circuit. */
+    private final Set<CompletableFuture<?>> sending = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Sets up the sandbox, and blocks meanwhile.
+     *
+     * @throws io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException if this machine lacks something
+     */
+    public SandboxedCommand(ClassicActorSystemProvider system, Dials dials, Job job) throws IOException {
+        this.dials = dials;
+        AddressPool pool = new AddressPool(
+                PoolRange.parse(PoolRange.DEFAULT), Optional.empty(), Optional.empty(), InstantSource.system());
+        NameServer names = new NameServer(
+                pool,
+                Forwarding.NONE,
+                InterceptedClients.overlayQueries(system, dials),
+                NameServer.Unanswerable.NXDOMAIN);
+        clients = new InterceptedClients(
+                system, dials, this::circuit, pool, names, Sandbox::isNameServer, PortSettings.UDP_IDLE);
+        sandbox = Sandbox.prepare(system, job, clients.sinks());
+        unsubscribe = dials.subscribe(table -> pool.want(InterceptedClients.namesOf(table, List.of())));
+    }
+
+    private Flow<ByteString, ByteString, ?> circuit(Client client) {
+        return Flow.of(ByteString.class)
+                .watchTermination(Keep.right())
+                .viaMat(dials.intercepted(client), (read, circuit) -> track(client, read, circuit));
+    }
+
+    private CompletionStage<?> track(Client client, CompletionStage<Done> read, Circuit circuit) {
+        // UDP has no end.
+        CompletionStage<?> handedOver = client.protocol() == Protocol.UDP
+                ? circuit.opened()
+                : circuit.opened().thenCompose(opened -> read);
+        CompletableFuture<?> sent =
+                handedOver.handle((done, failure) -> Done.done()).toCompletableFuture();
+        sending.add(sent);
+        return sent.thenRun(() -> sending.remove(sent));
+    }
+
+    /** Starts the command. Returns its exit code as a shell has it, once its last data is on the way. */
+    public CompletionStage<Integer> run() {
+        return sandbox.run().thenCompose(code -> moment().thenCompose(waited -> sending.isEmpty()
+                        ? CompletableFuture.<Void>completedFuture(null)
+                        : CompletableFuture.allOf(sending.toArray(CompletableFuture<?>[]::new))
+                                .thenCompose(sent -> moment()))
+                .completeOnTimeout(null, LONGEST_DRAIN.toMillis(), TimeUnit.MILLISECONDS)
+                .thenApply(drained -> code));
+    }
+
+    private static CompletableFuture<Void> moment() {
+        return CompletableFuture.runAsync(() -> {}, AFTER_A_MOMENT);
+    }
+
+    /** Sends the running command a signal, such as 15 for SIGTERM. */
+    public void signal(int number) {
+        sandbox.signal(number);
+    }
+
+    /** Kills what still runs in the sandbox. */
+    @Override
+    public void close() {
+        unsubscribe.run();
+        sandbox.close();
+        clients.close();
+    }
+}

@@ -1,0 +1,162 @@
+package io.zitipekko.command.tunnel;
+
+import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.actors.tunneler.intercept.SandboxedCommand;
+import io.zitipekko.actors.tunneler.sandbox.Job;
+import io.zitipekko.actors.tunneler.sandbox.Sandbox;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.application.Applications;
+import io.zitipekko.command.credentials.CredentialOptions;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.run.Foreground;
+import io.zitipekko.node.tunnel.SdkOverlay;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.transport.identity.IdentityConfig;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code exec}: one command that reaches an identity's services and nothing else. */
+@Command(
+        name = "exec",
+        description = "Run one command that reaches an identity's services and nothing else. Needs Linux, but not root."
+                + " The exit code is the command's, or 125 if it could not be set up.",
+        modelTransformer = ExecCommand.OptionsFirst.class,
+        exitCodeOnInvalidInput = ExecCommand.OWN_FAILURE)
+public final class ExecCommand implements Callable<Integer> {
+    /** As in {@code env} and {@code docker run}. */
+    static final int OWN_FAILURE = 125;
+
+    private static final int SERVICES_TIMEOUT_SECONDS = 30;
+    private static final int SIGHUP = 1;
+    private static final int SIGINT = 2;
+    private static final int SIGTERM = 15;
+
+    @Option(
+            names = {"-i", "--identity"},
+            required = true,
+            paramLabel = "FILE",
+            description = "Identity file. The command cannot read it.")
+    Path identity = Path.of("");
+
+    @Option(
+            names = "--hide",
+            paramLabel = "PATH",
+            description = "File or directory that the command sees as empty, such as ~/.ssh. May be repeated.")
+    List<Path> hidden = List.of();
+
+    @Mixin
+    CredentialOptions credentials = new CredentialOptions();
+
+    @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "The program and its arguments.")
+    List<String> command = List.of();
+
+    /** All that follows the program's name is for the program. */
+    static final class OptionsFirst implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec spec) {
+            spec.parser().stopAtPositional(true);
+            return spec;
+        }
+    }
+
+    @Override
+    public Integer call() {
+        try {
+            return run();
+        } catch (IOException | RuntimeException e) {
+            System.err.println("ziti-pekko: " + TerminalText.lines(Explanation.of(e)));
+            return OWN_FAILURE;
+        }
+    }
+
+    private int run() throws IOException {
+        // It renews no certificate, because a replaced file would no longer be hidden.
+        var login = Applications.loginOnce(identity, credentials);
+        Job job = new Job(command, hiddenPaths(), Set.of());
+        ActorSystem<Void> system = Applications.newSystem();
+        CompletableFuture<ZitiContext> ziti = login.apply(system).toCompletableFuture();
+        try (Engine engine = Engine.start(system, EngineSettings.BARE.withIntercepts())) {
+            var unused = ziti.thenAccept(context -> engine.add("job", SdkOverlay.following(system, context)));
+            try (SandboxedCommand sandbox = new SandboxedCommand(system, engine.dials(), job)) {
+                Foreground.await(ziti);
+                awaitServices(engine);
+                forwardSignals(sandbox);
+                return Foreground.await(sandbox.run());
+            }
+        } finally {
+            if (!ziti.cancel(false) && !ziti.isCompletedExceptionally()) {
+                Foreground.hasStopped(Applications.logOut(ziti.join()));
+            }
+            system.terminate();
+        }
+    }
+
+    private List<Path> hiddenPaths() throws IOException {
+        for (Path path : hidden) {
+            if (!Files.exists(path)) {
+                throw new CommandFailure("--hide " + path + " does not exist");
+            }
+        }
+        List<Path> secrets = new ArrayList<>(List.of(identity, SavedLogin.folder()));
+        credentials.tokenFile().ifPresent(secrets::add);
+        // A pipe has been read to its end.
+        if (Files.isRegularFile(identity)) {
+            ZitiIdentityFile file = ZitiIdentityFile.read(identity);
+            Stream.of(file.cert(), file.key()).flatMap(Stream::ofNullable).forEach(value -> IdentityConfig.file(value)
+                    .ifPresent(secrets::add));
+        }
+        return Stream.concat(
+                        hidden.stream(),
+                        secrets.stream().filter(path -> Files.isRegularFile(path) || Files.isDirectory(path)))
+                .toList();
+    }
+
+    private static void awaitServices(Engine engine) {
+        CompletableFuture<Boolean> known = new CompletableFuture<>();
+        engine.dials().subscribe(table -> {
+            if (table.identities().stream()
+                    .anyMatch(served -> served.catalog().problem().isEmpty())) {
+                known.complete(true);
+            }
+        });
+        if (!known.completeOnTimeout(false, SERVICES_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join()) {
+            throw new CommandFailure(
+                    "no controller has listed the identity's services within " + SERVICES_TIMEOUT_SECONDS + " s");
+        }
+    }
+
+    private static void forwardSignals(SandboxedCommand sandbox) {
+        Signals.on("TERM", () -> sandbox.signal(SIGTERM));
+        Signals.on("HUP", () -> sandbox.signal(SIGHUP));
+        Signals.on("INT", () -> {
+            try {
+                if (!Sandbox.isInForeground()) {
+                    sandbox.signal(SIGINT);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+}
