@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public record Datagram(InetSocketAddress peer, ByteString data, @Nullable InetAddress local) {
     static final int MAX_BYTES = 65_535;
 
+    /** The usual 208 KiB hold 90 datagrams of 1,200 bytes, so a pause of a few milliseconds would lose some. */
+    static final int RECEIVE_BUFFER = 4 << 20;
+
     public Datagram(InetSocketAddress peer, ByteString data) {
         this(peer, data, null);
     }

@@ -87,6 +87,7 @@ final class LinuxUdp {
             LibC.option(descriptor, IPV6, LibC.IPV6_V6ONLY, 0);
             LibC.option(descriptor, IPV6, IPV6_RECVPKTINFO, 1);
         }
+        LibC.option(descriptor, LibC.SOL_SOCKET, LibC.SO_RCVBUF, Datagram.RECEIVE_BUFFER);
         LibC.receiveBriefly(descriptor);
         port = incoming.bind(descriptor, dualStack, null, wanted);
     }

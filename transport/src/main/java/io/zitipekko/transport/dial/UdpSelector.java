@@ -1,8 +1,11 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.DatagramChannel;
@@ -24,19 +27,24 @@ import org.slf4j.LoggerFactory;
 /**
  * Receives for all {@link UdpSocket}s of an actor system, on one thread with one buffer. The thread starts with the
  * first socket and stops with the system. If it fails, all sockets fail. Thread-safe.
+ *
+ * <p>Like a TCP selector, it runs the stages of the event loop itself, once for each batch. So a batch becomes one write
+ * to the router, and a backlog stays in the kernel's buffer instead of overflowing the smaller queues behind it.
  */
 final class UdpSelector implements Extension {
     private static final Logger LOG = LoggerFactory.getLogger(UdpSelector.class);
 
     /** Datagrams of one socket in a row, so that a flood at one does not starve the others. */
-    private static final int BATCH = 16;
+    private static final int BATCH = 64;
+
+    private static final int BATCH_BYTES = 96 << 10;
 
     private static final AbstractExtensionId<UdpSelector> ID = new AbstractExtensionId<>() {
         @Override
         public UdpSelector createExtension(ExtendedActorSystem system) {
             UdpSelector created = new UdpSelector();
             Thread thread = system.threadFactory().newThread(created::run);
-            thread.setName(system.name() + "-ziti.udp-selector");
+            thread.setName(system.name() + "-ziti.udp-selector-" + EventLoopConfigurator.SELECTOR_DISPATCHER);
             thread.setDaemon(true);
             thread.start();
             system.getWhenTerminated().whenComplete((done, failure) -> created.stop());
@@ -46,7 +54,7 @@ final class UdpSelector implements Extension {
 
     /** Called on the selector's thread, so it must not block. */
     interface Listener {
-        void received(Datagram datagram);
+        void received(List<Datagram> batch);
 
         /** Answers {@link #awaitRoom}. */
         void hasRoom();
@@ -75,6 +83,12 @@ final class UdpSelector implements Extension {
     }
 
     void register(DatagramChannel channel, Listener listener) throws IOException {
+        try {
+            channel.setOption(StandardSocketOptions.SO_RCVBUF, Datagram.RECEIVE_BUFFER);
+        } catch (SocketException e) {
+            // Linux lowers the size to its limit. Other systems refuse it.
+            LOG.debug("a UDP socket keeps the default receive buffer: {}", e.toString());
+        }
         channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, listener);
         selector.wakeup();
     }
@@ -152,14 +166,26 @@ final class UdpSelector implements Extension {
                 key.interestOpsAnd(~SelectionKey.OP_WRITE);
                 listener.hasRoom();
             }
-            DatagramChannel channel = (DatagramChannel) key.channel();
-            for (int i = 0; i < BATCH && channel.receive(buffer.clear()) instanceof InetSocketAddress peer; i++) {
-                listener.received(new Datagram(peer, ByteString.fromByteBuffer(buffer.flip())));
-            }
+            receive((DatagramChannel) key.channel(), listener);
         } catch (CancelledKeyException closed) {
             // Its stage has closed the channel meanwhile.
         } catch (IOException e) {
             listener.failed(e);
+        }
+    }
+
+    private void receive(DatagramChannel channel, Listener listener) throws IOException {
+        List<Datagram> batch = new ArrayList<>();
+        int bytes = 0;
+        try {
+            while (batch.size() < BATCH
+                    && bytes < BATCH_BYTES
+                    && channel.receive(buffer.clear()) instanceof InetSocketAddress peer) {
+                bytes += buffer.position();
+                batch.add(new Datagram(peer, ByteString.fromByteBuffer(buffer.flip())));
+            }
+        } finally {
+            listener.received(batch);
         }
     }
 }

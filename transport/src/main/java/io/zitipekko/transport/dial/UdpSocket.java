@@ -302,8 +302,8 @@ public final class UdpSocket
             }
 
             @Override
-            public void received(Datagram datagram) {
-                if (offer(datagram)) {
+            public void received(List<Datagram> batch) {
+                if (offer(batch)) {
                     inStage.invoke(() -> onReceived(this));
                 }
             }
@@ -318,15 +318,17 @@ public final class UdpSocket
                 inStage.invoke(() -> onFailed(this, reason));
             }
 
-            /** Whether it is the only one that waits. The stage finds the others when it is pulled. */
-            private synchronized boolean offer(Datagram datagram) {
-                int size = datagram.data().size() + OVERHEAD;
-                if (waiting + size > MOST_WAITING) {
-                    return false;
+            /** Whether they are the only ones that wait. The stage finds others when it is pulled. */
+            private synchronized boolean offer(List<Datagram> batch) {
+                boolean first = arrived.isEmpty();
+                for (Datagram datagram : batch) {
+                    int size = datagram.data().size() + OVERHEAD;
+                    if (waiting + size <= MOST_WAITING) {
+                        waiting += size;
+                        arrived.add(datagram);
+                    }
                 }
-                waiting += size;
-                arrived.add(datagram);
-                return arrived.size() == 1;
+                return first && !arrived.isEmpty();
             }
 
             synchronized @Nullable Datagram poll() {

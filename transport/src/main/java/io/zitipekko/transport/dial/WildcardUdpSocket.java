@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.Done;
-import org.apache.pekko.stream.OverflowStrategy;
+import org.apache.pekko.stream.BoundedSourceQueue;
+import org.apache.pekko.stream.QueueOfferResult;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.SourceQueueWithComplete;
 
 /**
  * A {@link UdpSocket} on all addresses of this machine. Clients drop an answer that comes from another address than the
@@ -21,7 +23,9 @@ import org.apache.pekko.stream.javadsl.SourceQueueWithComplete;
 final class WildcardUdpSocket {
 
     /** More wait in the system's buffer, until that is full. */
-    private static final int MOST_WAITING = 16;
+    private static final int MOST_WAITING = 64;
+
+    private static final long PAUSE_NANOS = 200_000;
 
     private final LinuxUdp socket;
     private final InetSocketAddress address;
@@ -42,16 +46,16 @@ final class WildcardUdpSocket {
             WildcardUdpSocket opened = new WildcardUdpSocket(wanted);
             return Flow.fromSinkAndSourceCoupledMat(
                     Sink.<Datagram>foreach(opened::send),
-                    Source.<Datagram>queue(MOST_WAITING, OverflowStrategy.backpressure()),
-                    (sent, arrived) -> CompletableFuture.completedFuture(opened.start(arrived)));
+                    Source.<Datagram>queue(MOST_WAITING).watchTermination(Keep.both()),
+                    (sent, arrived) ->
+                            CompletableFuture.completedFuture(opened.start(arrived.first(), arrived.second())));
         } catch (IOException e) {
             return UdpSocket.failed(UdpSocket.cannotOpen(wanted, e));
         }
     }
 
-    private Bound start(SourceQueueWithComplete<Datagram> arrived) {
-        CompletableFuture<Done> ended =
-                arrived.watchCompletion().exceptionally(failure -> Done.done()).toCompletableFuture();
+    private Bound start(BoundedSourceQueue<Datagram> arrived, CompletionStage<Done> end) {
+        CompletableFuture<Done> ended = end.exceptionally(failure -> Done.done()).toCompletableFuture();
         CompletableFuture<Done> closed = new CompletableFuture<>();
         var unused = ended.thenRun(socket::wake);
         Thread reader = new Thread(
@@ -59,7 +63,9 @@ final class WildcardUdpSocket {
                     try {
                         receive(arrived, ended);
                     } catch (IOException | RuntimeException e) {
-                        arrived.fail(e);
+                        if (!arrived.isCompleted()) {
+                            arrived.fail(e);
+                        }
                     } finally {
                         socket.close();
                         closed.complete(Done.done());
@@ -71,12 +77,11 @@ final class WildcardUdpSocket {
         return new Bound(address, closed);
     }
 
-    private void receive(SourceQueueWithComplete<Datagram> arrived, CompletableFuture<Done> ended) throws IOException {
+    private void receive(BoundedSourceQueue<Datagram> arrived, CompletableFuture<Done> ended) throws IOException {
         while (!ended.isDone()) {
             Datagram datagram = socket.receive();
-            if (datagram != null) {
-                CompletableFuture.anyOf(arrived.offer(datagram).toCompletableFuture(), ended)
-                        .join();
+            while (datagram != null && QueueOfferResult.dropped().equals(arrived.offer(datagram))) {
+                LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
     }

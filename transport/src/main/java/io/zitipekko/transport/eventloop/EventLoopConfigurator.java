@@ -17,6 +17,9 @@ public final class EventLoopConfigurator extends ExecutorServiceConfigurator {
     /** Id of the dispatcher for data streams: {@code ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER)}. */
     public static final String DISPATCHER = "ziti.event-loop";
 
+    /** Id of the dispatcher of the selectors' own loops. A thread with it in its name runs the tasks that it submits. */
+    public static final String SELECTOR_DISPATCHER = "ziti.event-loop-selector";
+
     private static final String SELECTORS = "pekko.io.tcp.nr-of-selectors";
 
     private final EventLoopSettings settings;

@@ -28,9 +28,6 @@ import scala.util.control.NonFatal;
  * tasks.
  */
 final class EventLoopExecutor extends AbstractExecutorService {
-    /** Id of the dispatcher of the selectors' own loops. Their threads are recognized by it. */
-    static final String SELECTOR_DISPATCHER = "ziti.event-loop-selector";
-
     private static final long IDLE_SECONDS = 60;
 
     private final ThreadPoolExecutor fallback;
@@ -53,7 +50,7 @@ final class EventLoopExecutor extends AbstractExecutorService {
 
     /** Pekko names a thread after its dispatcher. {@link PekkoHooks} warns if it stops doing so. */
     static boolean isSelector(Thread thread) {
-        return thread.getName().contains(SELECTOR_DISPATCHER);
+        return thread.getName().contains(EventLoopConfigurator.SELECTOR_DISPATCHER);
     }
 
     @Override

@@ -14,6 +14,7 @@ public final class LibC {
     public static final int SOCK_DGRAM = 2;
     public static final int CLOEXEC = 0x80000;
     public static final int SOL_SOCKET = 1;
+    public static final int SO_RCVBUF = 8;
     public static final int SO_MARK = 36;
     public static final int IP = 0;
     public static final int IP_TRANSPARENT = 19;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.dial.UdpSocket.Bound;
+import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramPacket;
@@ -18,9 +19,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.OverflowStrategy;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -166,6 +169,26 @@ final class UdpSocketTest {
     }
 
     @Test
+    void aStreamOnTheEventLoopRunsOnTheThreadThatReceives() throws Exception {
+        AtomicReference<String> thread = new AtomicReference<>("");
+        InetSocketAddress port = Source.<Datagram>maybe()
+                .viaMat(UdpSocket.bind(system, new InetSocketAddress(LOOPBACK, 0)), Keep.right())
+                .to(Sink.foreach(datagram -> thread.set(Thread.currentThread().getName())))
+                .withAttributes(ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER))
+                .run(system)
+                .toCompletableFuture()
+                .get()
+                .address();
+
+        try (DatagramSocket sender = new DatagramSocket(0, LOOPBACK)) {
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                sender.send(new DatagramPacket(new byte[1], 1, port));
+                assertThat(thread.get()).contains("ziti.udp-selector");
+            });
+        }
+    }
+
+    @Test
     void onlySomeEmptyDatagramsWaitForASlowReader() throws Exception {
         Pair<CompletionStage<Bound>, SinkQueueWithCancel<Datagram>> socket = Source.<Datagram>maybe()
                 .viaMat(UdpSocket.bind(system, new InetSocketAddress(LOOPBACK, 0)), Keep.right())
@@ -173,10 +196,19 @@ final class UdpSocketTest {
                 .run(system);
         InetSocketAddress port = socket.first().toCompletableFuture().get().address();
 
+        InetSocketAddress echo = echo();
         int waited = 0;
         try (DatagramSocket sender = new DatagramSocket(0, LOOPBACK)) {
-            for (int i = 0; i < 50_000; i++) {
+            for (int i = 1; i <= 10_000; i++) {
                 sender.send(new DatagramPacket(new byte[0], 0, port));
+                if (i % 50 == 0) {
+                    // Each answer takes a turn of the selector, so no backlog grows in the kernel's buffer.
+                    await().atMost(PATIENCE)
+                            .pollDelay(Duration.ZERO)
+                            .pollInterval(Duration.ofMillis(1))
+                            .pollInSameThread()
+                            .until(() -> isAnswered(sender, echo));
+                }
             }
             while (socket.second()
                     .pull()
@@ -270,7 +302,7 @@ final class UdpSocketTest {
             }
         }
         List<Thread> selectors = Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().equals(system.name() + "-ziti.udp-selector"))
+                .filter(thread -> thread.getName().startsWith(system.name() + "-ziti.udp-selector"))
                 .toList();
         assertThat(selectors).hasSize(1);
 

@@ -43,7 +43,7 @@ class EventLoopExecutorTest {
                         done.completeExceptionally(e);
                     }
                 },
-                "system-" + EventLoopExecutor.SELECTOR_DISPATCHER + "-1");
+                "system-" + EventLoopConfigurator.SELECTOR_DISPATCHER + "-1");
         thread.setUncaughtExceptionHandler((t, e) -> reported.set(e));
         thread.start();
         done.get(60, TimeUnit.SECONDS);
@@ -56,7 +56,7 @@ class EventLoopExecutorTest {
         onSelectorThread(
                 () -> executor.execute(() -> threads.add(Thread.currentThread().getName())));
 
-        assertThat(threads).singleElement().asString().contains(EventLoopExecutor.SELECTOR_DISPATCHER);
+        assertThat(threads).singleElement().asString().contains(EventLoopConfigurator.SELECTOR_DISPATCHER);
     }
 
     @Test

@@ -19,7 +19,6 @@ import org.apache.pekko.util.ByteString;
 final class TransparentUdp {
     private static final int BUFFER_BYTES = 4 << 20;
     private static final long PAUSE_NANOS = 200_000;
-    private static final int SO_RCVBUF = 8;
     private static final int SO_RCVBUFFORCE = 33;
     private static final int SO_MEMINFO = 55;
     private static final int MEMINFO_DROPS = 8;
@@ -45,7 +44,7 @@ final class TransparentUdp {
         try {
             LibC.option(socket, SOL_SOCKET, SO_RCVBUFFORCE, BUFFER_BYTES);
         } catch (LastErrorException inUserNamespace) {
-            LibC.option(socket, SOL_SOCKET, SO_RCVBUF, BUFFER_BYTES);
+            LibC.option(socket, SOL_SOCKET, LibC.SO_RCVBUF, BUFFER_BYTES);
         }
         address = new InetSocketAddress(
                 family.loopbackAddress(), message.bind(socket, v6, family.loopbackAddress(), port));
