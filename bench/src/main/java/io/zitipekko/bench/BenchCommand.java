@@ -3,9 +3,12 @@ package io.zitipekko.bench;
 import io.zitipekko.bench.agent.AgentCommand;
 import io.zitipekko.bench.cluster.ClusterBench;
 import io.zitipekko.bench.process.Launcher;
+import io.zitipekko.bench.process.Namespaces;
+import io.zitipekko.bench.process.PeerNetwork;
 import io.zitipekko.bench.report.Progress;
 import io.zitipekko.bench.report.Report;
 import io.zitipekko.bench.revocation.RevocationBench;
+import io.zitipekko.bench.tunnel.TunnelBench;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
@@ -22,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -104,8 +108,16 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--parts",
             split = ",",
-            description = "Only these parts of 'cluster': " + ClusterBench.PARTS + " (default: all).")
+            description = "Only these parts (default: all). Of 'cluster': " + ClusterBench.PARTS + ". Of 'tunnel': "
+                    + TunnelBench.PARTS + ".")
     List<String> parts = List.of();
+
+    @Option(
+            names = "--peer",
+            paramLabel = "PROGRAM",
+            description = "Path of OpenZiti's 'ziti' program. 'tunnel' then measures it too, in turns.")
+    @Nullable
+    Path peer;
 
     @Option(names = "--json", description = "Print one JSON line per figure instead of the table.")
     boolean json;
@@ -141,7 +153,9 @@ public final class BenchCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         List<Bench> chosen = Benches.named(names);
         RevocationBench.requireKinds(kinds);
-        ClusterBench.requireParts(parts);
+        ClusterBench.requireParts(
+                parts.stream().filter(part -> !TunnelBench.hasPart(part)).toList());
+        Optional<Path> program = Optional.ofNullable(peer).map(PeerNetwork::program);
         Map<String, Double> earlier = compare == null ? Map.of() : Report.readMedians(compare);
         Path folder = home == null
                 ? Files.createTempDirectory("ziti-pekko-bench-")
@@ -152,7 +166,7 @@ public final class BenchCommand implements Callable<Integer> {
         Report report = new Report(figures, json, earlier);
         Progress progress = new Progress(System.err);
         try (Setting setting = new Setting(
-                sizes(), report, progress, launcher, folder, charts(folder), portBase, kinds, parts, seed)) {
+                sizes(), report, progress, launcher, folder, charts(folder), portBase, kinds, parts, seed, program)) {
             Thread stop = new Thread(setting::close, "stop");
             Runtime.getRuntime().addShutdownHook(stop);
             for (Bench bench : chosen) {
@@ -165,7 +179,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
         if (home == null && report.complete()) {
             delete(folder);
-        } else {
+        } else if (!Namespaces.isInside()) {
             progress.say("files and logs are in %s", folder);
         }
         return report.complete() ? 0 : 1;
@@ -182,7 +196,9 @@ public final class BenchCommand implements Callable<Integer> {
     private static void run(Bench bench, Setting setting) {
         String why = "it was not measured";
         try {
-            setting.progress().say("%s: %s", bench.name(), bench.description());
+            if (!Namespaces.isInside()) {
+                setting.progress().say("%s: %s", bench.name(), bench.description());
+            }
             bench.run(setting);
         } catch (Exception e) {
             why = e instanceof BenchException ? String.valueOf(e.getMessage()) : Explanation.of(Cause.of(e));

@@ -19,6 +19,7 @@ import io.zitipekko.bench.revocation.CrowdBench;
 import io.zitipekko.bench.revocation.RevocationBench;
 import io.zitipekko.bench.scale.ScaleBench;
 import io.zitipekko.bench.scale.SlowReaderBench;
+import io.zitipekko.bench.tunnel.TunnelBench;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -43,6 +44,7 @@ final class Benches {
             new FleetBench(),
             new ManyIdentitiesBench(),
             new DelayBench(),
+            new TunnelBench(),
             new ClusterBench(),
             new FaultBench());
 

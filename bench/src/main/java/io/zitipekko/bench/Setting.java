@@ -10,6 +10,7 @@ import io.zitipekko.bench.report.Warmup;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class Setting implements AutoCloseable {
     private final List<String> kinds;
     private final List<String> parts;
     private final long seed;
+    private final Optional<Path> peer;
     private @Nullable Floors floors;
     private @Nullable BenchNetwork network;
     private @Nullable String networkFailure;
@@ -43,7 +45,8 @@ public final class Setting implements AutoCloseable {
             int portBase,
             List<String> kinds,
             List<String> parts,
-            long seed) {
+            long seed,
+            Optional<Path> peer) {
         this.sizes = sizes;
         this.report = report;
         this.progress = progress;
@@ -54,6 +57,7 @@ public final class Setting implements AutoCloseable {
         this.kinds = List.copyOf(kinds);
         this.parts = List.copyOf(parts);
         this.seed = seed;
+        this.peer = peer;
     }
 
     public Sizes sizes() {
@@ -75,6 +79,11 @@ public final class Setting implements AutoCloseable {
     /** Decides whatever a bench chooses at random. */
     public long seed() {
         return seed;
+    }
+
+    /** OpenZiti's program, if the user wants a comparison. */
+    public Optional<Path> peer() {
+        return peer;
     }
 
     /** First of the ports for a network; 0 for any free ones. */
@@ -149,7 +158,7 @@ public final class Setting implements AutoCloseable {
         return kinds;
     }
 
-    /** The parts of the bench of several controllers; empty for all. */
+    /** The chosen parts of benches that have parts; empty for all. */
     public List<String> parts() {
         return parts;
     }

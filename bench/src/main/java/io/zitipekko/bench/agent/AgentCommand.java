@@ -38,6 +38,7 @@ public final class AgentCommand implements Callable<Integer> {
         tasks.putAll(new VisitTasks(application).byName());
         tasks.putAll(new FleetTasks(application).byName());
         tasks.putAll(new FloorTasks().byName());
+        tasks.put("echo", new EchoTask());
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
             System.out.println(answer(tasks, JSON.readTree(line)));

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.bench.BenchException;
 import io.zitipekko.bench.Setting;
-import io.zitipekko.bench.process.BenchNetwork;
 import io.zitipekko.bench.process.CpuMeter;
+import io.zitipekko.bench.process.Nodes;
 import io.zitipekko.bench.report.Figure;
 import io.zitipekko.bench.report.Rounds;
 import io.zitipekko.sdk.ZitiIdentityFile;
@@ -25,18 +25,25 @@ public final class ControlPlane {
     private static final int CREATORS = 16;
 
     private final Setting setting;
+    private final Nodes network;
     private final SSLContext anonymous;
     private final String adminToken;
 
+    /** Calls the network that benches share. */
     public ControlPlane(Setting setting) throws IOException {
+        this(setting, setting.network());
+    }
+
+    public ControlPlane(Setting setting, Nodes network) throws IOException {
         this.setting = setting;
-        this.anonymous = SslContexts.anonymousClient(TrustAnchors.of(
-                Pem.certificates(Files.readString(network().home().authorities()))));
+        this.network = network;
+        this.anonymous = SslContexts.anonymousClient(
+                TrustAnchors.of(Pem.certificates(Files.readString(network.home().authorities()))));
         try (ApiConnection connection = anonymous()) {
             adminToken = connection
                     .post(
                             ApiConnection.MANAGEMENT + "authenticate?method=password",
-                            password(BenchNetwork.USER, network().password()))
+                            password(Nodes.USER, network.password()))
                     .path("token")
                     .asText();
         }
@@ -49,12 +56,8 @@ public final class ControlPlane {
                 .toString();
     }
 
-    private BenchNetwork network() {
-        return setting.network();
-    }
-
     private int port() {
-        return network().home().portBase();
+        return network.home().portBase();
     }
 
     ApiConnection anonymous() {
@@ -112,7 +115,7 @@ public final class ControlPlane {
      * controller's CPU time only.
      */
     Load.Result round(Rounds rounds, String name, Supplier<Load.Result> work) {
-        CpuMeter cpu = CpuMeter.start(network().controller());
+        CpuMeter cpu = CpuMeter.start(network.controller());
         Load.Result result = work.get();
         rounds.addCpu(name + ".cpu", "ms", cpu.spentMillis(), result.millis().length);
         rounds.add(name + ".rate", "/s", result.rate());

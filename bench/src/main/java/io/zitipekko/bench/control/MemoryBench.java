@@ -48,7 +48,7 @@ public final class MemoryBench implements Bench {
     }
 
     /** The live heap in KiB, once the process has stopped freeing what earlier work has left. */
-    private static double settled(RunningProcess process) {
+    public static double settled(RunningProcess process) {
         return settled(() -> HeapMeter.liveBytes(process) / KIB);
     }
 

@@ -9,7 +9,7 @@ import java.util.OptionalDouble;
  * One measured figure with a sample for each counted round.
  *
  * @param name stable name, for comparisons between runs
- * @param unit for {@code MB/s} and {@code /s} larger values are better, for all others smaller ones
+ * @param unit for {@code MB/s}, {@code /s} and {@code times} larger values are better, for all others smaller ones
  * @param runs one sample per round; at least one
  * @param floor limit of the machine, measured in the same run; empty when there is no meaningful limit
  * @param processes for CPU times, the median of each process's part
@@ -77,7 +77,7 @@ public record Figure(String name, String unit, List<Double> runs, OptionalDouble
     }
 
     static boolean largerIsBetter(String unit) {
-        return unit.endsWith("/s");
+        return unit.endsWith("/s") || unit.equals("times");
     }
 
     static double median(List<Double> samples) {

@@ -15,10 +15,11 @@ public final class Progress {
     }
 
     public void say(String format, Object... arguments) {
-        out.printf(
+        // One write, so that no figure of another process gets into the line.
+        out.print(String.format(
                 Locale.ROOT,
                 "[%6.1f s] %s%n",
                 (System.nanoTime() - began) / 1e9,
-                String.format(Locale.ROOT, format, arguments));
+                String.format(Locale.ROOT, format, arguments)));
     }
 }

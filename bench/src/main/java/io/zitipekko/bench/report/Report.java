@@ -1,5 +1,6 @@
 package io.zitipekko.bench.report;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -57,8 +58,27 @@ public final class Report {
         out.flush();
     }
 
+    /** Adds the figure or the failure of a JSON line that another process has printed. */
+    public void addLine(String text) throws IOException {
+        JsonNode line = JSON.readTree(text);
+        String name = line.path("name").asText();
+        if (line.has("error")) {
+            missing(name, line.path("error").asText());
+            return;
+        }
+        List<Double> samples = new ArrayList<>();
+        line.path("samples").forEach(sample -> samples.add(sample.asDouble()));
+        Map<String, Double> parts = new TreeMap<>();
+        line.path("processes")
+                .properties()
+                .forEach(part -> parts.put(part.getKey(), part.getValue().asDouble()));
+        Figure figure = Figure.of(name, line.path("unit").asText(), samples).withProcesses(parts);
+        add(line.hasNonNull("floor") ? figure.withFloor(line.path("floor").asDouble()) : figure);
+    }
+
+    /** Whether the figure or its failure is recorded. */
     public boolean has(String name) {
-        return figures.containsKey(name);
+        return figures.containsKey(name) || missing.containsKey(name);
     }
 
     /** Whether every figure was measured. */
@@ -142,6 +162,7 @@ public final class Report {
                 .put("min", rounded(f.min()))
                 .put("max", rounded(f.max()))
                 .put("runs", f.runs().size());
+        f.runs().forEach(line.putArray("samples")::add);
         f.floor().ifPresentOrElse(floor -> line.put("floor", rounded(floor)), () -> line.putNull("floor"));
         f.ratio().ifPresentOrElse(ratio -> line.put("ratio", rounded(ratio)), () -> line.putNull("ratio"));
         if (!f.processes().isEmpty()) {

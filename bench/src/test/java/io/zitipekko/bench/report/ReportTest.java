@@ -28,6 +28,23 @@ final class ReportTest {
     }
 
     @Test
+    void takesOverTheFiguresAndFailuresOfAnotherProcess() throws IOException {
+        Report inside = report(true, Map.of());
+        inside.add(Figure.of("cpu", "us", List.of(3.0, 1.0, 8.0)).withFloor(2).withProcesses(Map.of("host", 1.5)));
+        inside.missing("rate", "no data has arrived");
+        String lines = printed();
+        out.reset();
+
+        Report outside = report(true, Map.of());
+        for (String line : lines.lines().toList()) {
+            outside.addLine(line);
+        }
+
+        assertThat(printed()).isEqualTo(lines);
+        assertThat(outside.complete()).isFalse();
+    }
+
+    @Test
     void writesOneJsonObjectForEachFigure() throws IOException {
         report(true, Map.of())
                 .add(Figure.of("rtt.64.p50", "ms", List.of(0.5, 0.25, 0.75)).withFloor(0.25));

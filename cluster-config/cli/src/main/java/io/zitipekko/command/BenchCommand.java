@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", "The first run builds the benchmarks. After that, this help also lists their options."})
 public final class BenchCommand implements Runnable {
     public static final String BENCHES = "startup, throughput, rtt, dial, login, memory, bind, write, list, revocation,"
-            + " crowd, restart, scale, slow-reader, fleet, delay, cluster, faults (default: all)";
+            + " crowd, restart, scale, slow-reader, fleet, delay, tunnel, cluster, faults (default: all)";
 
     @Parameters(arity = "0..*", paramLabel = "BENCH", description = "Benchmarks to run: " + BENCHES + ".")
     List<String> names = List.of();

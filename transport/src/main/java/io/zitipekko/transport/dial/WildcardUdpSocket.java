@@ -55,7 +55,8 @@ final class WildcardUdpSocket {
     }
 
     private Bound start(BoundedSourceQueue<Datagram> arrived, CompletionStage<Done> end) {
-        CompletableFuture<Done> ended = end.exceptionally(failure -> Done.done()).toCompletableFuture();
+        CompletableFuture<Done> ended =
+                end.exceptionally(failure -> Done.done()).toCompletableFuture();
         CompletableFuture<Done> closed = new CompletableFuture<>();
         var unused = ended.thenRun(socket::wake);
         Thread reader = new Thread(

@@ -1,0 +1,70 @@
+package io.zitipekko.bench.tunnel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.bench.BenchException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One TCP stream of iperf3, as its server has received it.
+ *
+ * @param megabytes of 1,000,000 bytes
+ */
+record Iperf(double megabytes, double seconds) {
+    /** The server's port. The bench's namespace has no other users. */
+    static final int PORT = 5201;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final long PATIENCE_SECONDS = 60;
+
+    /** @param time is rounded up to whole seconds */
+    static Iperf through(InetSocketAddress tunneler, Duration time) {
+        long seconds = time.plusMillis(999).toSeconds();
+        // A server that has just served a client would refuse the next for a moment.
+        Process server = start(seconds, "-s -1 -B 127.0.0.1 --forceflush -p " + PORT);
+        try (BufferedReader output = server.inputReader(StandardCharsets.UTF_8)) {
+            String first = output.readLine();
+            if (first == null || !first.startsWith("---")) {
+                throw new BenchException("iperf3 does not listen: " + first);
+            }
+            Process client = start(
+                    seconds,
+                    "-J -c " + tunneler.getAddress().getHostAddress() + " -p " + tunneler.getPort() + " -t " + seconds);
+            JsonNode result = JSON.readTree(client.getInputStream().readAllBytes());
+            JsonNode received = result.at("/end/sum_received");
+            if (received.path("bytes").asLong() <= 0) {
+                throw new BenchException("iperf3: " + result.path("error").asText("no data has arrived"));
+            }
+            return new Iperf(
+                    received.path("bytes").asLong() / 1e6,
+                    received.path("seconds").asDouble());
+        } catch (IOException e) {
+            throw new BenchException("the output of iperf3 cannot be read: " + e.getMessage(), e);
+        } finally {
+            server.destroyForcibly().onExit().join();
+        }
+    }
+
+    private static Process start(long seconds, String arguments) {
+        try {
+            Process process = new ProcessBuilder(("iperf3 " + arguments).split(" "))
+                    .redirectErrorStream(true)
+                    .start();
+            CompletableFuture.delayedExecutor(seconds + PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .execute(process::destroyForcibly);
+            return process;
+        } catch (IOException e) {
+            throw new BenchException("iperf3 cannot be run: install it (" + e.getMessage() + ")", e);
+        }
+    }
+
+    double rate() {
+        return megabytes / seconds;
+    }
+}

@@ -1,0 +1,188 @@
+package io.zitipekko.bench.tunnel;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.bench.process.Agent;
+import io.zitipekko.bench.process.Nodes;
+import io.zitipekko.bench.process.RunningProcess;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.transport.address.FreePorts;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The tunnelers of one network with their services, which are encrypted end to end. They run the network's program. */
+final class Tunnelers implements AutoCloseable {
+    /** The port that each service intercepts at its name. */
+    static final int PORT = 7;
+
+    static final String ECHO = "echo";
+    private static final String TCP = "iperf";
+    private static final String UDP = "datagrams";
+    private static final int SERVICES = 3;
+
+    private final Nodes nodes;
+    private final ManagementClient management;
+    private final String interceptType;
+    private final String hostType;
+    private final String echoConfig;
+    private final List<RunningProcess> started = new ArrayList<>();
+    private RunningProcess host;
+    private @Nullable RunningProcess intercepting;
+
+    /** Creates the identities and services, and starts {@code tunnel host}. */
+    Tunnelers(Nodes nodes, Servers servers) {
+        this.nodes = nodes;
+        this.management = nodes.setup().management();
+        this.interceptType = management.resolve("config-types", "name:intercept.v1");
+        this.hostType = management.resolve("config-types", "name:host.v1");
+        this.echoConfig = hostConfig(ECHO, "tcp", servers.echoPort);
+        create(ECHO, "tcp", echoConfig);
+        create(TCP, "tcp", hostConfig(TCP, "tcp", Iperf.PORT));
+        create(UDP, "udp", hostConfig(UDP, "udp", servers.counter.port()));
+        nodes.setup().enrollIdentity("client", Nodes.CLIENTS);
+        nodes.setup().enrollIdentity("host", Nodes.HOSTS);
+        host = start("host", "host", "host");
+    }
+
+    static String hostName(String service) {
+        return service + ".bench.ziti";
+    }
+
+    private String hostConfig(String service, String protocol, int port) {
+        ObjectNode body = Agent.arguments().put("name", service + ".host").put("configTypeId", hostType);
+        body.putObject("data")
+                .put("protocol", protocol)
+                .put("address", "127.0.0.1")
+                .put("port", port);
+        return management.create("configs", body).path("id").asText();
+    }
+
+    private void create(String service, String protocol, String hostConfig) {
+        String intercept = management
+                .create("configs", intercept(service, protocol))
+                .path("id")
+                .asText();
+        management.create("services", service(service, intercept, hostConfig));
+    }
+
+    ObjectNode intercept(String service, String protocol) {
+        ObjectNode body = Agent.arguments().put("name", service + ".intercept").put("configTypeId", interceptType);
+        ObjectNode data = body.putObject("data");
+        data.putArray("protocols").add(protocol);
+        data.putArray("addresses").add(hostName(service));
+        data.putArray("portRanges").addObject().put("low", PORT).put("high", PORT);
+        return body;
+    }
+
+    /** A further service that leads to the echo server. */
+    ObjectNode echoService(String name, String interceptConfig) {
+        return service(name, interceptConfig, echoConfig);
+    }
+
+    private static ObjectNode service(String name, String interceptConfig, String hostConfig) {
+        ObjectNode body = Agent.arguments().put("name", name).put("encryptionRequired", true);
+        body.putArray("roleAttributes").add(Nodes.DIALED);
+        body.putArray("configs").add(interceptConfig).add(hostConfig);
+        return body;
+    }
+
+    private RunningProcess start(String role, String identity, String command, String... arguments) {
+        List<String> line = new ArrayList<>(List.of(
+                "tunnel", command, "-i", nodes.home().identityFile(identity).toString()));
+        line.addAll(List.of(arguments));
+        RunningProcess process = nodes.launcher().start(role, line.toArray(String[]::new));
+        started.add(process);
+        return process;
+    }
+
+    /** Starts {@code tunnel proxy}, and waits until it works. */
+    Route proxy(String name) {
+        int port = FreePorts.neighbors(3);
+        RunningProcess client = start(
+                "client",
+                "client",
+                "proxy",
+                ECHO + ":" + port,
+                TCP + ":" + (port + 1),
+                UDP + ":" + (port + 2) + ":udp");
+        awaitHosted(0);
+        awaitEcho(client, "127.0.0.1", port);
+        return route(
+                name,
+                client,
+                new InetSocketAddress("127.0.0.1", port + 1),
+                new InetSocketAddress("127.0.0.1", port + 2));
+    }
+
+    /** Starts {@code tunnel run} unless it runs, and waits until it works. */
+    Route run() {
+        RunningProcess client = intercepting == null ? startRun() : intercepting;
+        awaitHosted(0);
+        awaitEcho(client, hostName(ECHO), PORT);
+        return route(
+                "run", client, new InetSocketAddress(hostName(TCP), PORT), new InetSocketAddress(hostName(UDP), PORT));
+    }
+
+    private Route route(String name, RunningProcess client, InetSocketAddress tcp, InetSocketAddress udp) {
+        return new Route(name, tcp, udp, List.of(client, nodes.router(0), nodes.router(1), host));
+    }
+
+    RunningProcess startRun() {
+        intercepting = start("run", "client", "run");
+        return intercepting;
+    }
+
+    void startHost() {
+        host = start("host", "host", "host");
+    }
+
+    /** Waits until each service has a terminator. */
+    void awaitHosted(int furtherServices) {
+        LocalNetwork.awaitUntil("all services are hosted", () -> {
+            host.requireAlive();
+            return terminators() >= SERVICES + furtherServices;
+        });
+    }
+
+    private int terminators() {
+        return management
+                .list("terminators", "limit 1")
+                .at("/meta/pagination/totalCount")
+                .asInt();
+    }
+
+    static void awaitEcho(RunningProcess client, String host, int port) {
+        LocalNetwork.awaitUntil(host + ":" + port + " answers", () -> {
+            client.requireAlive();
+            return Echo.answers(host, port);
+        });
+    }
+
+    /** Stops all tunnelers, and waits until their terminators are gone. */
+    void stop() {
+        close();
+        LocalNetwork.awaitUntil("no service is hosted", () -> terminators() == 0);
+    }
+
+    Nodes nodes() {
+        return nodes;
+    }
+
+    RunningProcess host() {
+        return host;
+    }
+
+    RunningProcess intercepting() {
+        return Objects.requireNonNull(intercepting);
+    }
+
+    @Override
+    public void close() {
+        started.forEach(RunningProcess::close);
+        started.clear();
+        intercepting = null;
+    }
+}

@@ -1,0 +1,5 @@
+/** Benchmarks of the tunneler. */
+@NullMarked
+package io.zitipekko.bench.tunnel;
+
+import org.jspecify.annotations.NullMarked;
