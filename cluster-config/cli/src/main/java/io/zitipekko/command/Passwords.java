@@ -37,8 +37,7 @@ public final class Passwords {
         return required(
                 answer(prompt),
                 "no TOTP code given: enter it at the prompt, or pipe it to standard input (on the line"
-                        + " after the password, if you pipe both). A service cannot ask for it: run the command in a terminal, or"
-                        + " use an identity without MFA");
+                        + " after the password, if you pipe both)");
     }
 
     private static synchronized @Nullable String answer(String prompt) {

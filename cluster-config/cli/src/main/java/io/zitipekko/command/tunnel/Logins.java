@@ -4,6 +4,7 @@ import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.node.tunnel.SdkOverlay;
@@ -11,6 +12,8 @@ import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +66,7 @@ final class Logins {
 
     private CompletableFuture<ZitiContext> begin(Path file) {
         try {
-            return Applications.login(file, proof, options -> several ? naming(file, options) : options)
+            return Applications.login(file, proof, options -> asking(file, options))
                     .apply(system)
                     .toCompletableFuture();
         } catch (RuntimeException e) {
@@ -71,13 +74,29 @@ final class Logins {
         }
     }
 
-    private static LoginOptions naming(Path file, LoginOptions options) {
+    private LoginOptions asking(Path file, LoginOptions options) {
         return options.withCodes(request -> CompletableFuture.supplyAsync(() -> {
+            if (hasNoInput()) {
+                // The prompt may show a new TOTP secret, which must not reach a service's log.
+                throw new CommandFailure("this identity needs MFA, and a service cannot ask for the code: run the"
+                        + " command in a terminal, or use an identity without MFA");
+            }
             synchronized (PROMPT) {
-                System.err.println("login of " + PlainText.of(file.toString()));
+                if (several) {
+                    System.err.println("login of " + PlainText.of(file.toString()));
+                }
                 return options.codes().code(request).toCompletableFuture().join();
             }
         }));
+    }
+
+    /** As under systemd, and in a container without a terminal. */
+    private static boolean hasNoInput() {
+        try {
+            return Files.isSameFile(Path.of("/dev/stdin"), Path.of("/dev/null"));
+        } catch (IOException noSuchDevices) {
+            return false;
+        }
     }
 
     @SuppressWarnings("ReferenceEquality") // The file may have been removed and added again meanwhile.

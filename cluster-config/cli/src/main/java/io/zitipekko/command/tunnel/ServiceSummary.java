@@ -40,9 +40,13 @@ final class ServiceSummary {
         return "  " + service.service()
                 + (service.addresses().isEmpty()
                         ? " has no address"
-                        : " is at " + service.addresses().get(0) + ", port "
-                                + service.ports().get(0))
+                        : " is at " + service.addresses().get(0) + ", " + ports(service.ports()))
                 + (service.problem().isEmpty() ? "" : ": " + service.problem());
+    }
+
+    private static String ports(List<String> ranges) {
+        String first = ranges.get(0) + (ranges.size() > 1 ? " and others" : "");
+        return (first.matches("[0-9]+") ? "port " : "ports ") + first;
     }
 
     private static String hosted(TunnelStatus.Hosted service) {

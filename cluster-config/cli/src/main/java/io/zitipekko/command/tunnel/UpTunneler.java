@@ -49,7 +49,9 @@ public final class UpTunneler {
 
     private static void announce(TunnelStatus status) {
         System.out.println(ServiceSummary.of(status));
-        if (System.console() != null) {
+        if (System.console() != null
+                && status.identities().stream()
+                        .anyMatch(identity -> identity.problem().isEmpty())) {
             System.out.println("Leave this running; Ctrl-C disconnects. To run it in the background and at each boot"
                     + " instead: " + Launcher.typed() + " up --service");
         }

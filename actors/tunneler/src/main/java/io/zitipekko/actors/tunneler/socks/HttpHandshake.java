@@ -3,7 +3,6 @@ package io.zitipekko.actors.tunneler.socks;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.zitipekko.transport.refusal.PlainText;
 import java.net.InetSocketAddress;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -192,8 +191,10 @@ final class HttpHandshake implements Handshake {
         return new Step.End(page(status, reason), reason);
     }
 
+    /** A reason quotes peers, and curl prints it on a terminal. Its cause comes last, so it needs more room than in a log. */
     private static ByteString page(String status, String reason) {
-        return response(status, "text/plain; charset=utf-8", "ziti-pekko: " + PlainText.of(reason) + "\n");
+        String text = reason.substring(0, Math.min(reason.length(), 2_000)).replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+        return response(status, "text/plain; charset=utf-8", "ziti-pekko: " + text + "\n");
     }
 
     /** The last two headers keep other sites from loading the PAC file as a script. */
