@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The tunnelers of one network with their services, which are encrypted end to end. They run the network's program. */
@@ -22,6 +23,7 @@ final class Tunnelers implements AutoCloseable {
     private static final String TCP = "iperf";
     private static final String UDP = "datagrams";
     private static final int SERVICES = 3;
+    private static final long ASK_EVERY_NANOS = 100_000_000;
 
     private final Nodes nodes;
     private final ManagementClient management;
@@ -143,6 +145,8 @@ final class Tunnelers implements AutoCloseable {
     void awaitHosted(int furtherServices) {
         LocalNetwork.awaitUntil("all services are hosted", () -> {
             host.requireAlive();
+            // Asking more often would slow down the controller that is being measured.
+            LockSupport.parkNanos(ASK_EVERY_NANOS);
             return terminators() >= SERVICES + furtherServices;
         });
     }
