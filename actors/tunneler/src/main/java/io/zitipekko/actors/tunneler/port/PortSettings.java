@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The ports of an engine. A service's config {@code proxy.v1} overrides its ports here.
  *
- * @param binding the address for a {@code proxy.v1} that names none
+ * @param binding the address for a {@code proxy.v1} that names none, and the widest that one may name
  * @param udpIdle a UDP flow ends after this time without a datagram
  * @param dialer what messages call the identity, such as "this router"
  */
@@ -19,5 +19,12 @@ public record PortSettings(List<ServicePort> ports, String binding, Duration udp
 
     public PortSettings {
         ports = List.copyOf(ports);
+    }
+
+    /** The network's administrator may narrow where this machine listens, but only its owner may widen it. */
+    String bindingFor(String configured) {
+        boolean everywhere = binding.equals("0.0.0.0") || binding.equals("::");
+        boolean loopback = configured.matches("localhost|::1|127(\\.\\d{1,3}){3}");
+        return loopback || (everywhere && !configured.isBlank()) ? configured : binding;
     }
 }

@@ -59,7 +59,7 @@ record WantedPorts(Set<ServicePort> ports, Map<String, String> problems, Map<Str
                         service.name(),
                         new TransportAddress(
                                 Protocol.of(protocol.asText()).text(),
-                                binding.isBlank() ? settings.binding() : binding,
+                                settings.bindingFor(binding),
                                 json.path("port").asInt())));
             }
         } catch (JsonProcessingException | IllegalArgumentException e) {

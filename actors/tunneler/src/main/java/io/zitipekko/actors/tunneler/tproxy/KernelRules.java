@@ -112,7 +112,8 @@ final class KernelRules implements Kernel {
         table.run(Ruleset.of(wanted, listeners));
         applied = null;
         for (IpFamily family : listeners.keySet()) {
-            route(family, RoutingPlan.of(family, wanted));
+            String routes = wanted.hostSources().isEmpty() ? "" : ip.run("", family.ipOption, "route", "show");
+            route(family, RoutingPlan.of(family, wanted, routes));
         }
         routingSeen = showRouting();
         if (before == null || !before.pool().equals(wanted.pool())) {

@@ -3,6 +3,8 @@ package io.zitipekko.actors.tunneler.tproxy;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.ARRIVED;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.LOOPED;
 
+import java.util.regex.Pattern;
+import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,10 +44,16 @@ final class RoutingPlan {
     /** Input for {@code ip -batch} that shows whether the plan is still in force. */
     static final String SHOW = "rule show\nroute show table " + MARKED + "\n";
 
+    private static final Pattern GATEWAY = Pattern.compile("\\svia (?:inet6? )?([\\p{XDigit}:.]+)");
+
     private RoutingPlan() {}
 
-    /** Commands with {@code %s} in place of {@code add} or {@code del}. systemd-networkd spares the protocol 'kernel'. */
-    static Set<String> of(IpFamily family, Wanted wanted) {
+    /**
+     * Commands with {@code %s} in place of {@code add} or {@code del}. systemd-networkd spares the protocol 'kernel'.
+     *
+     * @param routes the output of {@code ip route show}; needed only with host sources
+     */
+    static Set<String> of(IpFamily family, Wanted wanted, String routes) {
         Set<String> plan = new LinkedHashSet<>();
         plan.add(route("default", MARKED));
         // With src_valid_mark, which WireGuard sets, rp_filter looks up the way back with the mark, and as if from lo.
@@ -55,9 +63,13 @@ final class RoutingPlan {
         plan.add(rule(101, "lookup " + SOURCES));
         // The ports hide these routes from 'fib daddr type', and from ping.
         plan.add(rule(32_800, "iif lo dport 1-65534 lookup " + LAST_RESORT));
+        // This machine must still reach its gateways, controllers, routers and name servers.
+        Set<Subnet> remote = new HashSet<>();
+        GATEWAY.matcher(routes).results().forEach(via -> remote.add(Subnet.parse(via.group(1))));
+        wanted.exempt().forEach(peer -> remote.add(Subnet.of(peer.getAddress())));
         // The route makes this machine answer ARP. For a whole network it would cut off that network's real hosts.
         wanted.hostSources().stream()
-                .filter(source -> source.isSingle() && source.family() == family)
+                .filter(source -> source.isSingle() && source.family() == family && !remote.contains(source))
                 .forEach(source -> plan.add(route(source.toString(), SOURCES)));
         List<Subnet> networks = new ArrayList<>(wanted.pool());
         networks.addAll(wanted.hostSources());
