@@ -72,6 +72,9 @@ public final class Sandbox implements AutoCloseable {
     public static Sandbox prepare(ClassicActorSystemProvider system, Job job, Sinks sinks) throws IOException {
         Preflight.requireLinux();
         Launcher launcher = new Launcher();
+        if (Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
+            LOG.warn("the command runs as root, so it can change the system's files: run it as an ordinary user");
+        }
         Path folder = Files.createTempDirectory("ziti-pekko-exec").toAbsolutePath();
         Path socket = folder.resolve(SandboxInit.SOCKET_FILE);
         Path resolver = folder.resolve(SandboxInit.RESOLVER_FILE);

@@ -147,6 +147,10 @@ final class SandboxInit {
         for (String path : hidden) {
             pin(Path.of(path));
             cover(path, "/dev/null");
+            // An unfinished renewal has left the next key there.
+            if (Files.isRegularFile(Path.of(path + ".renewed"))) {
+                cover(path + ".renewed", "/dev/null");
+            }
         }
     }
 

@@ -40,6 +40,7 @@ final class SandboxIT {
         Lab.require(host.attempt("unshare -rpf --mount-proc true").exitCode() == 0, "user namespaces are off");
         host.run("echo 'nameserver 10.9.9.9' >/etc/resolv.conf");
         Files.writeString(folder.resolve("job.json"), "key");
+        Files.writeString(folder.resolve("job.json.renewed"), "next key");
         Files.writeString(Files.createDirectory(folder.resolve("keys")).resolve("job.key"), "key");
         shell = exec(
                 "while read -r line && [ \"$line\" != last ]; do echo \"result: $(eval \"$line\" 2>&1 </dev/null | tr '\\n' ' ')\"; done;"
@@ -122,7 +123,7 @@ final class SandboxIT {
 
     @Test
     void hiddenPathsStayEmptyAndTheTunnelerIsInvisible() {
-        assertThat(inside("cd " + folder + "; umount job.json keys 2>/dev/null; cat job.json; ls keys"))
+        assertThat(inside("cd " + folder + "; umount job.json keys 2>/dev/null; cat job.json job.json.renewed; ls keys"))
                 .isEmpty();
         assertThat(inside("grep -E 'CapEff|NoNewPrivs' /proc/self/status")).containsPattern("0{16} NoNewPrivs:\\s1");
         assertThat(inside("grep -l 'Tiny[E]xec' /proc/[0-9]*/cmdline 2>/dev/null"))
