@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.cleanup;
 
+import java.time.InstantSource;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.model.Change;
@@ -30,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes ephemeral identities that stay away. Runs at the leader, and is restarted with backoff. It reads no clock, but
+ * Deletes ephemeral identities that stay away. Runs at the leader, and is restarted with backoff. To time an absence, it
  * counts the ticks at which {@link Presence} lacked an identity. So a clock step or a suspended process adds nothing, and
  * each new leader or restart begins at zero. So does a tick without the report of another controller, which may be serving
  * these identities.
@@ -50,24 +51,26 @@ public final class EphemeralReaper extends AbstractBehavior<EphemeralReaper.Comm
     private final Model model;
     private final ControllerCluster cluster;
     private final Presence presence;
+    private final InstantSource clock;
     private final Deletions<Command> deletions;
     /** The identities that the last tick found due. */
     private final Deque<IdentityId> due = new ArrayDeque<>();
     /** For each absent identity, the ticks in a row that have missed it. */
     private Map<IdentityId, Long> absent = Map.of();
 
-    private EphemeralReaper(ActorContext<Command> context, Model model, ControllerCluster cluster, Presence presence) {
+    private EphemeralReaper(ActorContext<Command> context, Model model, ControllerCluster cluster, Presence presence, InstantSource clock) {
         super(context);
         this.model = model;
         this.cluster = cluster;
         this.presence = presence;
+        this.clock = clock;
         this.deletions = new Deletions<>(context, model, "the deletion of ephemeral identities");
     }
 
-    public static Behavior<Command> create(Model model, ControllerCluster cluster, Presence presence) {
+    public static Behavior<Command> create(Model model, ControllerCluster cluster, Presence presence, InstantSource clock) {
         Behavior<Command> reaper = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Tick(), Presence.TICK);
-            return new EphemeralReaper(context, model, cluster, presence);
+            return new EphemeralReaper(context, model, cluster, presence, clock);
         }));
         return Behaviors.supervise(reaper)
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Presence.TICK, 0.1));
@@ -104,14 +107,10 @@ public final class EphemeralReaper extends AbstractBehavior<EphemeralReaper.Comm
         return delete();
     }
 
-    /** An identity that was invited but has not enrolled yet is not away. */
+    /** An invited identity is not away while its token is valid. */
     private boolean isAway(Identity identity, ModelView view) {
         return !presence.has(identity.id())
-                && view.count(
-                                Enrollments.TYPE,
-                                Enrollments.BY_IDENTITY,
-                                identity.id().value())
-                        == 0;
+                && view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.id()).stream().noneMatch(enrollment -> enrollment.expiresAt().isAfter(clock.instant()));
     }
 
     private boolean isDue(Identity identity, ModelView view) {

@@ -142,7 +142,7 @@ public record SessionServices(
                                 "revocations",
                                 RevocationReaper.create(model, settings.longestToken(), clock),
                                 "ephemeral",
-                                EphemeralReaper.create(model, cluster, presence),
+                                EphemeralReaper.create(model, cluster, presence, clock),
                                 "orphans",
                                 OrphanReaper.create(model))),
                 "ziti-leader-work",

@@ -34,10 +34,11 @@ class EphemeralReaperTest {
     private final Presence atLeader = Presence.start(kit.system(), model, cluster.of("leader"), id -> false);
     private final Presence atFollower = Presence.start(
             kit.system(), model, cluster.of("follower"), id -> id.value().equals("connected"));
+    private Instant now = Samples.THEN;
     private BehaviorTestKit<EphemeralReaper.Command> reaper = newLeader();
 
     private BehaviorTestKit<EphemeralReaper.Command> newLeader() {
-        return BehaviorTestKit.create(EphemeralReaper.create(model, cluster.of("leader"), atLeader));
+        return BehaviorTestKit.create(EphemeralReaper.create(model, cluster.of("leader"), atLeader, () -> now));
     }
 
     @BeforeEach
@@ -97,6 +98,19 @@ class EphemeralReaperTest {
 
         assertThat(identities())
                 .containsExactlyInAnyOrder("connected", "idle", "invited", "admin", "mistyped", "lasting");
+    }
+
+    @Test
+    void theTimeoutOfAnUnusedInvitationStartsWhenItsTokenExpires() {
+        ephemeral(Samples.identity("invited"), "10m");
+        put(Samples.put(Samples.enrollment("e1", "invited", "token")));
+        pass(2 * TIMEOUT);
+
+        now = now.plusSeconds(61);
+        pass(TIMEOUT);
+        assertThat(identities()).contains("invited");
+        pass(1);
+        assertThat(identities()).isEmpty();
     }
 
     @Test
