@@ -1,5 +1,6 @@
 package io.zitipekko.transport.eventloop;
 
+import org.apache.pekko.actor.SchedulerException;
 import com.typesafe.config.Config;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,11 @@ public final class LongDelayScheduler extends LightArrayRevolverScheduler {
     LongDelayScheduler(Config config, LoggingAdapter log, ThreadFactory threads, FiniteDuration longest) {
         super(config, log, threads);
         this.longest = longest;
+    }
+
+    /** Whether a timer was refused because its actor system is terminating. */
+    public static boolean isShutdown(RuntimeException failure) {
+        return failure.getCause() instanceof SchedulerException;
     }
 
     @Override

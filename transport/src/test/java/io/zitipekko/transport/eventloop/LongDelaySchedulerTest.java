@@ -1,6 +1,7 @@
 package io.zitipekko.transport.eventloop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
@@ -36,6 +37,16 @@ class LongDelaySchedulerTest {
         assertThat(once.cancel()).isFalse();
         assertThat(repeated.cancel()).isTrue();
         assertThat(rate.cancel()).isTrue();
+    }
+
+    @Test
+    void aTimerAfterTheShutdownIsToldFromOtherFailures() {
+        LongDelayScheduler stopped = new LongDelayScheduler(system.settings().config(), system.log(), Thread::new);
+        stopped.close();
+
+        assertThatThrownBy(() -> stopped.scheduleOnce(Duration.ofSeconds(1), () -> {}, system.dispatcher()))
+                .matches(refused -> LongDelayScheduler.isShutdown((RuntimeException) refused));
+        assertThat(LongDelayScheduler.isShutdown(new IllegalStateException("a bug"))).isFalse();
     }
 
     @Test

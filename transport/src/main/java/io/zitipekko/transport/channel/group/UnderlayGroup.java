@@ -1,5 +1,6 @@
 package io.zitipekko.transport.channel.group;
 
+import io.zitipekko.transport.eventloop.LongDelayScheduler;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelClosedException;
 import io.zitipekko.transport.channel.ChannelHandler;
@@ -197,6 +198,10 @@ public final class UnderlayGroup implements Channel {
         try {
             call.run();
         } catch (RuntimeException e) {
+            if (LongDelayScheduler.isShutdown(e)) {
+                close("the actor system is terminating");
+                return;
+            }
             log.error("the handler of channel {} failed", spec.connectionId(), e);
             close("internal error: " + e);
         }
