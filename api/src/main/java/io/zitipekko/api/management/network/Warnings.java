@@ -32,6 +32,7 @@ final class Warnings {
         }
         file.entries(Sections.IDENTITIES).forEach(this::checkDisabled);
         checkPostureOfExport(file);
+        new SharedAddresses(exposed).check(entities, findings);
         boolean restricted = entities.all(EdgeRouterPolicies.TYPE).stream()
                 .anyMatch(policy ->
                         !policy.meta().system() && !policy.edgeRouterRoles().contains(RoleExpression.ALL));

@@ -176,6 +176,19 @@ class NetworkApiTest {
     }
 
     @Test
+    void twoServicesWithOneNameAndPortGetAWarning() {
+        apply("{'expose': {'wiki': {'on': 'db1', 'to': '8000-8100'}}}", "");
+        String second = "{'expose': {'blog': {'on': 'db1', 'name': 'Wiki.ziti', 'to': '%s'}}}";
+
+        assertThat(apply(second.formatted("8080"), "").path("warnings").toString())
+                .contains("'wiki' and 'blog' both use tcp:wiki.ziti:8080");
+        for (String apart : List.of("8101", "udp:8080")) {
+            assertThat(apply(second.formatted(apart), "").path("warnings").toString()).doesNotContain("both use");
+        }
+        apply("{}", ", 'unexpose': ['wiki', 'blog']");
+    }
+
+    @Test
     void anExportHasNoEphemeralIdentities() {
         apply("{'identities': {'runner': {'tags': {'ziti-pekko-ephemeral': '1h'}}}}", "");
 

@@ -1,0 +1,78 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.Services;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Warns if an exposed service has the address, protocol and port of another service. */
+final class SharedAddresses {
+    private record Claim(String service, int low, int high) {}
+
+    private final Set<String> exposed = new HashSet<>();
+
+    /** By protocol and address, for those that the exposed services use. */
+    private final Map<String, List<Claim>> claims = new HashMap<>();
+
+    SharedAddresses(List<Exposure> exposures) {
+        for (Exposure exposure : exposures) {
+            exposed.add(exposure.service());
+            for (String protocol : exposure.target().protocols()) {
+                exposure.addresses().forEach(address -> claims.putIfAbsent(key(protocol, address), new ArrayList<>(1)));
+            }
+        }
+    }
+
+    private static String key(String protocol, String address) {
+        return protocol + ":" + address.toLowerCase(Locale.ROOT);
+    }
+
+    /** @param entities the state after the plan */
+    void check(Entities entities, Findings findings) {
+        if (exposed.isEmpty()) {
+            return;
+        }
+        for (Service service : entities.all(Services.TYPE)) {
+            service.configs().forEach(id -> entities.get(Configs.TYPE, id).ifPresent(config -> add(service.name(), config.data())));
+        }
+        claims.forEach((address, all) -> sweep(address, all, findings));
+    }
+
+    /** Configs of other types than {@code intercept.v1} lack these keys. */
+    private void add(String service, JsonNode config) {
+        for (JsonNode protocol : config.path("protocols")) {
+            for (JsonNode address : config.path("addresses")) {
+                List<Claim> all = claims.get(key(protocol.asText(), address.asText()));
+                if (all != null) {
+                    config.path("portRanges").forEach(ports -> all.add(new Claim(service, ports.path("low").asInt(), ports.path("high").asInt())));
+                }
+            }
+        }
+    }
+
+    private void sweep(String address, List<Claim> all, Findings findings) {
+        all.sort(Comparator.comparingInt(Claim::low).thenComparing(Claim::service));
+        Claim farthest = null;
+        for (Claim claim : all) {
+            if (farthest != null && claim.low() <= farthest.high() && !claim.service().equals(farthest.service())) {
+                String own = exposed.contains(claim.service()) ? claim.service() : farthest.service();
+                if (exposed.contains(own)) {
+                    findings.warning(
+                            Exposure.place(own).key("name"),
+                            "'" + farthest.service() + "' and '" + claim.service() + "' both use " + address + ":" + claim.low()
+                                    + ", so a client that may dial both reaches only one: change the name or the port");
+                }
+            }
+            farthest = farthest == null || claim.high() > farthest.high() ? claim : farthest;
+        }
+    }
+}
