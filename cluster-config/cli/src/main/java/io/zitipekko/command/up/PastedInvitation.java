@@ -42,7 +42,8 @@ record PastedInvitation(String jwt, JWTClaimsSet claims, Optional<String> addres
             Matcher address = ADDRESS.matcher(rest);
             return new PastedInvitation(
                     token.group(), claims, address.find() ? Optional.of(address.group(1)) : Optional.empty());
-        } catch (ParseException mayQuoteTheToken) {
+        } catch (ParseException | NullPointerException mayQuoteTheToken) {
+            // Nimbus throws the latter for a header of 'null'.
             throw incomplete();
         }
     }
