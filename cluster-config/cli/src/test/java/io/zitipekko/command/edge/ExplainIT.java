@@ -3,6 +3,9 @@ package io.zitipekko.command.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.InetAddress;
+import java.net.DatagramSocket;
+import java.net.ServerSocket;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
@@ -72,13 +75,16 @@ final class ExplainIT {
     private record Said(int code, String text) {}
 
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
         network = AdministeredNetwork.start(folder, 2);
         api = network.management();
-        for (int i = 0; i < 2; i++) {
-            network.enrollRouter(i);
-            network.startRouter(i);
-        }
+        network.enrollRouter(0);
+        network.enrollRouter(1);
+        api.patch("edge-routers", api.resolve("edge-routers", "router-b"), JSON.createObjectNode().put("isTunnelerEnabled", true));
+        Path file = network.home().routerFile(1);
+        Files.writeString(file, Files.readString(file).replace("\nlisteners:\n", "\nlisteners:\n  - {binding: tunnel, options: {mode: host}}\n"));
+        network.startRouter(0);
+        network.startRouter(1);
         system = ActorSystem.create(Behaviors.empty(), "explain", LocalSystem.config("ziti-application"));
         alice = network.enrollIdentity("alice");
         api.patch(
@@ -329,6 +335,39 @@ final class ExplainIT {
     }
 
     @Test
+    void aRoutersTunnelerTriesItsServer() throws IOException {
+        try {
+            try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+                Said up = exposedAtTheRouter("tcp:" + server.getLocalPort());
+                assertThat(up.code()).as(up.text()).isZero();
+                assertThat(up.text()).containsPattern("ok +target .*'router-b' accepted a trial connection");
+            }
+            Said down = say("explain", ALICE, "lan");
+            assertThat(down.code()).as(down.text()).isOne();
+            assertThat(down.text()).containsPattern("FAILED +target .*'router-b'.*(?i:refused)");
+        } finally {
+            run("unexpose", "lan");
+        }
+    }
+
+    @Test
+    void aUdpServerIsNeverCalledOk() throws IOException {
+        try (DatagramSocket server = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"))) {
+            Said said = exposedAtTheRouter("udp:" + server.getLocalPort());
+            assertThat(said.code()).as(said.text()).isEqualTo(3);
+            assertThat(said.text()).containsPattern("UNKNOWN +target .*UDP does not show");
+        } finally {
+            run("unexpose", "lan");
+        }
+    }
+
+    private static Said exposedAtTheRouter(String target) {
+        run("expose", "lan", "--on", "router-b", "--to", target, "--allow", ALICE, "--via", "router-b");
+        explainUntil("lan", answer -> answer.path("result").asText().equals("ok"));
+        return say("explain", ALICE, "lan");
+    }
+
+    @Test
     void aUserCannotTellAHiddenServiceFromAMissingOne() {
         assertThat(say("explain", "-j", "-i", aliceFile(), "secret").text().replace("secret", "nothing"))
                 .contains("does not exist")
@@ -461,9 +500,13 @@ final class ExplainIT {
 
     /** Waits until routers and hosts have followed a change. */
     private static void explainUntil(Predicate<JsonNode> reached) {
+        explainUntil("db", reached);
+    }
+
+    private static void explainUntil(String service, Predicate<JsonNode> reached) {
         AtomicReference<JsonNode> last = new AtomicReference<>();
         String path =
-                "diagnosis/explain?trial=false&service=db&identity=" + URLEncoder.encode(ALICE, StandardCharsets.UTF_8);
+                "diagnosis/explain?trial=false&service=" + service + "&identity=" + URLEncoder.encode(ALICE, StandardCharsets.UTF_8);
         try {
             LocalNetwork.awaitUntil(
                     "explain agrees", PATIENCE, () -> reached.test(last.updateAndGet(old -> api.get(path))));
