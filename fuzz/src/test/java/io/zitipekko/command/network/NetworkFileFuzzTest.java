@@ -47,7 +47,8 @@ class NetworkFileFuzzTest {
                 assertThat(refused).hasMessageContaining("network.yml");
                 return;
             }
-            assertThat(document.lines(List.of("/expose/db")).applyAsInt("/expose/db")).isBetween(0, bytes.length + 1);
+            assertThat(document.lines(List.of("/expose/db")).applyAsInt("/expose/db"))
+                    .isBetween(0, bytes.length + 1);
         });
     }
 }

@@ -44,7 +44,9 @@ class PastedInvitationFuzzTest {
             try {
                 read = PastedInvitation.of(text);
             } catch (CommandFailure refused) {
-                assertThat(refused).hasMessageEndingWith("that 'invite' printed").hasNoCause();
+                assertThat(refused)
+                        .hasMessageEndingWith("that 'invite' printed")
+                        .hasNoCause();
                 return;
             }
             assertThat(PastedInvitation.of(read.jwt()).secret()).isEqualTo(read.secret());

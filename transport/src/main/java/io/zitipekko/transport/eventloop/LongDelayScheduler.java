@@ -1,11 +1,11 @@
 package io.zitipekko.transport.eventloop;
 
-import org.apache.pekko.actor.SchedulerException;
 import com.typesafe.config.Config;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.LightArrayRevolverScheduler;
+import org.apache.pekko.actor.SchedulerException;
 import org.apache.pekko.event.LoggingAdapter;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;

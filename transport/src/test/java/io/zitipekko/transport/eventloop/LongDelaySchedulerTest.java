@@ -46,7 +46,8 @@ class LongDelaySchedulerTest {
 
         assertThatThrownBy(() -> stopped.scheduleOnce(Duration.ofSeconds(1), () -> {}, system.dispatcher()))
                 .matches(refused -> LongDelayScheduler.isShutdown((RuntimeException) refused));
-        assertThat(LongDelayScheduler.isShutdown(new IllegalStateException("a bug"))).isFalse();
+        assertThat(LongDelayScheduler.isShutdown(new IllegalStateException("a bug")))
+                .isFalse();
     }
 
     @Test

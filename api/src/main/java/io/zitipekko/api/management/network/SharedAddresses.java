@@ -42,7 +42,8 @@ final class SharedAddresses {
             return;
         }
         for (Service service : entities.all(Services.TYPE)) {
-            service.configs().forEach(id -> entities.get(Configs.TYPE, id).ifPresent(config -> add(service.name(), config.data())));
+            service.configs().forEach(id -> entities.get(Configs.TYPE, id)
+                    .ifPresent(config -> add(service.name(), config.data())));
         }
         claims.forEach((address, all) -> sweep(address, all, findings));
     }
@@ -53,7 +54,11 @@ final class SharedAddresses {
             for (JsonNode address : config.path("addresses")) {
                 List<Claim> all = claims.get(key(protocol.asText(), address.asText()));
                 if (all != null) {
-                    config.path("portRanges").forEach(ports -> all.add(new Claim(service, ports.path("low").asInt(), ports.path("high").asInt())));
+                    config.path("portRanges")
+                            .forEach(ports -> all.add(new Claim(
+                                    service,
+                                    ports.path("low").asInt(),
+                                    ports.path("high").asInt())));
                 }
             }
         }
@@ -63,12 +68,15 @@ final class SharedAddresses {
         all.sort(Comparator.comparingInt(Claim::low).thenComparing(Claim::service));
         Claim farthest = null;
         for (Claim claim : all) {
-            if (farthest != null && claim.low() <= farthest.high() && !claim.service().equals(farthest.service())) {
+            if (farthest != null
+                    && claim.low() <= farthest.high()
+                    && !claim.service().equals(farthest.service())) {
                 String own = exposed.contains(claim.service()) ? claim.service() : farthest.service();
                 if (exposed.contains(own)) {
                     findings.warning(
                             Exposure.place(own).key("name"),
-                            "'" + farthest.service() + "' and '" + claim.service() + "' both use " + address + ":" + claim.low()
+                            "'" + farthest.service() + "' and '" + claim.service() + "' both use " + address + ":"
+                                    + claim.low()
                                     + ", so a client that may dial both reaches only one: change the name or the port");
                 }
             }

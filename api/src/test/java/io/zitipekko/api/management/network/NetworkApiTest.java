@@ -183,7 +183,8 @@ class NetworkApiTest {
         assertThat(apply(second.formatted("8080"), "").path("warnings").toString())
                 .contains("'wiki' and 'blog' both use tcp:wiki.ziti:8080");
         for (String apart : List.of("8101", "udp:8080")) {
-            assertThat(apply(second.formatted(apart), "").path("warnings").toString()).doesNotContain("both use");
+            assertThat(apply(second.formatted(apart), "").path("warnings").toString())
+                    .doesNotContain("both use");
         }
         apply("{}", ", 'unexpose': ['wiki', 'blog']");
     }

@@ -3,9 +3,6 @@ package io.zitipekko.command.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.InetAddress;
-import java.net.DatagramSocket;
-import java.net.ServerSocket;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
@@ -24,6 +21,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,9 +80,15 @@ final class ExplainIT {
         api = network.management();
         network.enrollRouter(0);
         network.enrollRouter(1);
-        api.patch("edge-routers", api.resolve("edge-routers", "router-b"), JSON.createObjectNode().put("isTunnelerEnabled", true));
+        api.patch(
+                "edge-routers",
+                api.resolve("edge-routers", "router-b"),
+                JSON.createObjectNode().put("isTunnelerEnabled", true));
         Path file = network.home().routerFile(1);
-        Files.writeString(file, Files.readString(file).replace("\nlisteners:\n", "\nlisteners:\n  - {binding: tunnel, options: {mode: host}}\n"));
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace("\nlisteners:\n", "\nlisteners:\n  - {binding: tunnel, options: {mode: host}}\n"));
         network.startRouter(0);
         network.startRouter(1);
         system = ActorSystem.create(Behaviors.empty(), "explain", LocalSystem.config("ziti-application"));
@@ -505,8 +511,8 @@ final class ExplainIT {
 
     private static void explainUntil(String service, Predicate<JsonNode> reached) {
         AtomicReference<JsonNode> last = new AtomicReference<>();
-        String path =
-                "diagnosis/explain?trial=false&service=" + service + "&identity=" + URLEncoder.encode(ALICE, StandardCharsets.UTF_8);
+        String path = "diagnosis/explain?trial=false&service=" + service + "&identity="
+                + URLEncoder.encode(ALICE, StandardCharsets.UTF_8);
         try {
             LocalNetwork.awaitUntil(
                     "explain agrees", PATIENCE, () -> reached.test(last.updateAndGet(old -> api.get(path))));

@@ -1,6 +1,5 @@
 package io.zitipekko.transport.channel.group;
 
-import io.zitipekko.transport.eventloop.LongDelayScheduler;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelClosedException;
 import io.zitipekko.transport.channel.ChannelHandler;
@@ -12,6 +11,7 @@ import io.zitipekko.transport.channel.frame.FrameBatch;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.eventloop.LongDelayScheduler;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;

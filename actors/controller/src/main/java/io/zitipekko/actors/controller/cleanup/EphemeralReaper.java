@@ -1,6 +1,5 @@
 package io.zitipekko.actors.controller.cleanup;
 
-import java.time.InstantSource;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.model.Change;
@@ -13,6 +12,7 @@ import io.zitipekko.actors.model.type.Ephemeral;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.transport.logging.LogLine;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -58,7 +58,12 @@ public final class EphemeralReaper extends AbstractBehavior<EphemeralReaper.Comm
     /** For each absent identity, the ticks in a row that have missed it. */
     private Map<IdentityId, Long> absent = Map.of();
 
-    private EphemeralReaper(ActorContext<Command> context, Model model, ControllerCluster cluster, Presence presence, InstantSource clock) {
+    private EphemeralReaper(
+            ActorContext<Command> context,
+            Model model,
+            ControllerCluster cluster,
+            Presence presence,
+            InstantSource clock) {
         super(context);
         this.model = model;
         this.cluster = cluster;
@@ -67,7 +72,8 @@ public final class EphemeralReaper extends AbstractBehavior<EphemeralReaper.Comm
         this.deletions = new Deletions<>(context, model, "the deletion of ephemeral identities");
     }
 
-    public static Behavior<Command> create(Model model, ControllerCluster cluster, Presence presence, InstantSource clock) {
+    public static Behavior<Command> create(
+            Model model, ControllerCluster cluster, Presence presence, InstantSource clock) {
         Behavior<Command> reaper = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Tick(), Presence.TICK);
             return new EphemeralReaper(context, model, cluster, presence, clock);
@@ -110,7 +116,8 @@ public final class EphemeralReaper extends AbstractBehavior<EphemeralReaper.Comm
     /** An invited identity is not away while its token is valid. */
     private boolean isAway(Identity identity, ModelView view) {
         return !presence.has(identity.id())
-                && view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.id()).stream().noneMatch(enrollment -> enrollment.expiresAt().isAfter(clock.instant()));
+                && view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.id()).stream()
+                        .noneMatch(enrollment -> enrollment.expiresAt().isAfter(clock.instant()));
     }
 
     private boolean isDue(Identity identity, ModelView view) {

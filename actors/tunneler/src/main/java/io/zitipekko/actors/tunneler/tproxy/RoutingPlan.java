@@ -3,12 +3,12 @@ package io.zitipekko.actors.tunneler.tproxy;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.ARRIVED;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.LOOPED;
 
-import java.util.regex.Pattern;
-import java.util.HashSet;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The policy routing that interception needs, in the words of {@code ip}. It uses tables of its own, and no address. */
 final class RoutingPlan {

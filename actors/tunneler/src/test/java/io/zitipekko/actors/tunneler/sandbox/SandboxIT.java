@@ -123,7 +123,8 @@ final class SandboxIT {
 
     @Test
     void hiddenPathsStayEmptyAndTheTunnelerIsInvisible() {
-        assertThat(inside("cd " + folder + "; umount job.json keys 2>/dev/null; cat job.json job.json.renewed; ls keys"))
+        assertThat(inside(
+                        "cd " + folder + "; umount job.json keys 2>/dev/null; cat job.json job.json.renewed; ls keys"))
                 .isEmpty();
         assertThat(inside("grep -E 'CapEff|NoNewPrivs' /proc/self/status")).containsPattern("0{16} NoNewPrivs:\\s1");
         assertThat(inside("grep -l 'Tiny[E]xec' /proc/[0-9]*/cmdline 2>/dev/null"))
