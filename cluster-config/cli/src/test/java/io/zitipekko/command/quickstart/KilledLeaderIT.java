@@ -1,30 +1,38 @@
 package io.zitipekko.command.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.provider.NativeCryptography;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
+import java.util.zip.GZIPOutputStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
@@ -159,6 +167,7 @@ final class KilledLeaderIT {
                 .mapToObj(this::loggedIn)
                 .toList();
         change(others);
+        appliesEnrollsAndExplains(home.apiAddress((killed + 1) % CONTROLLERS), loggedIn((killed + 1) % CONTROLLERS));
 
         CompletableFuture<Void> kill =
                 CompletableFuture.runAsync(() -> network.processes().kill(leader));
@@ -205,6 +214,66 @@ final class KilledLeaderIT {
                     }
                     return network.leader().equals(leader);
                 });
+    }
+
+    /** The restart of the killed leader later reads the compressed entry again. */
+    private void appliesEnrollsAndExplains(String address, ManagementClient follower) {
+        ObjectMapper json = new ObjectMapper();
+        ObjectNode key = json.createObjectNode()
+                .put("name", "ci")
+                .put("maxUses", 1)
+                .put("expiresAt", Instant.now().plusSeconds(3600).toString());
+        key.putArray("roleAttributes").add("clients");
+        String jwt = await("all controllers have announced their capabilities")
+                .atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> follower.create("enrollment-keys", key).path("jwt").asText(), text -> !text.isEmpty());
+        assertThat(new String(Base64.getUrlDecoder().decode(jwt.split("\\.", -1)[1]), StandardCharsets.UTF_8))
+                .as("the machine enrolls at the follower")
+                .contains(address);
+        Enrollment.withOneTimeToken(jwt, "runner");
+        assertThatThrownBy(() -> Enrollment.withOneTimeToken(jwt, "one-too-many"))
+                .hasMessageContaining("used up");
+
+        // Over 6 MiB, so that both the proposal and the log entry are compressed.
+        ObjectNode file = json.createObjectNode();
+        file.putObject("configTypes").putObject("bulk");
+        ObjectNode configs = file.putObject("configs");
+        for (int i = 0; i < 140; i++) {
+            configs.putObject("bulk-" + i)
+                    .put("configType", "bulk")
+                    .putObject("data")
+                    .put("text", "x".repeat(50_000));
+        }
+        ObjectNode request = json.createObjectNode().put("gzippedFile", gzipped(file));
+        assertThat(follower.network("POST", "network/apply", request)
+                        .orElseThrow()
+                        .at("/counts/create")
+                        .asInt())
+                .isEqualTo(141);
+        assertThat(follower.network("POST", "network/plan", request)
+                        .orElseThrow()
+                        .path("changes"))
+                .isEmpty();
+
+        String runner = follower.list("identities", "name contains \"ci-runner\"")
+                .at("/data/0/name")
+                .asText();
+        await("the follower explains the new identity's dial").atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        follower.get("diagnosis/explain?service=" + SERVICE + "&identity=" + runner)
+                                .toString())
+                .contains("accepted a trial connection")
+                .doesNotContain("\"failed\"", "\"unknown\""));
+    }
+
+    private static byte[] gzipped(JsonNode file) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(file.toString().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
     }
 
     private String leader() {
