@@ -82,10 +82,7 @@ public final class TlsDialer {
             TransportAddress address, TlsLifecycle lifecycle, CompletionStage<TcpConnection> connection) {
         return lifecycle
                 .handshake()
-                .thenCombine(
-                        connection,
-                        (handshake, tcp) ->
-                                new TlsPeer(tcp.remote(), tcp.local(), handshake.alpn(), handshake.certificates()))
+                .thenCombine(connection, (handshake, tcp) -> TlsPeer.of(tcp.remote(), tcp.local(), handshake))
                 .handle((peer, failure) -> {
                     if (failure != null) {
                         DialException unconnected = DialException.in(failure);

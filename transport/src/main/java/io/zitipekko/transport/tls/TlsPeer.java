@@ -2,6 +2,8 @@ package io.zitipekko.transport.tls;
 
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
+import io.zitipekko.transport.tls.stage.TlsHandshake;
 import java.net.InetSocketAddress;
 
 /**
@@ -11,9 +13,23 @@ import java.net.InetSocketAddress;
  * @param local our end
  * @param alpn the agreed protocol; empty when the client offered none
  * @param certificates the peer's certificates. The leaf's key is proved, but its trust is not checked yet
+ * @param tls the version and group of this connection
  */
 public record TlsPeer(
-        InetSocketAddress remote, InetSocketAddress local, String alpn, PresentedCertificates certificates) {
+        InetSocketAddress remote,
+        InetSocketAddress local,
+        String alpn,
+        PresentedCertificates certificates,
+        NegotiatedTls tls) {
+
+    /** A peer whose handshake was not watched. */
+    public TlsPeer(InetSocketAddress remote, InetSocketAddress local, String alpn, PresentedCertificates certificates) {
+        this(remote, local, alpn, certificates, NegotiatedTls.UNKNOWN);
+    }
+
+    public static TlsPeer of(InetSocketAddress remote, InetSocketAddress local, TlsHandshake handshake) {
+        return new TlsPeer(remote, local, handshake.alpn(), handshake.certificates(), handshake.negotiated());
+    }
 
     /** The peer's address as {@code host:port}, for people. Makes no name look-up. */
     public String remoteAddress() {

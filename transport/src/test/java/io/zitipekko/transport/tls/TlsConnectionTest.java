@@ -155,6 +155,7 @@ class TlsConnectionTest {
         assertThat(client.alpn()).isEqualTo("ziti-ctrl");
         assertThat(client.certificates().leaf()).contains(CLIENT.clientChain().get(0));
         assertThat(client.remote()).isEqualTo(server.local());
+        assertThat(client.tls()).isEqualTo(server.tls()).asString().startsWith("TLS 1.3 X25519");
         assertThat(LeafVerifier.verify(client.certificates(), PKI.rootOnly(), Instant.now())
                         .leaf())
                 .isEqualTo(CLIENT.clientChain().get(0));

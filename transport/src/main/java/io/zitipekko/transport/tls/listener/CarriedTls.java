@@ -56,7 +56,7 @@ public final class CarriedTls {
         return TlsStage.of(() -> SslEngines.client(identity.get(), address.host(), address.port(), alpn), timeout)
                 .join(carrier, (lifecycle, carried) -> lifecycle
                         .handshake()
-                        .thenApply(done -> new TlsPeer(remote, local, done.alpn(), done.certificates())));
+                        .thenApply(done -> TlsPeer.of(remote, local, done)));
     }
 
     /**
@@ -91,9 +91,8 @@ public final class CarriedTls {
                 .reversed()
                 .join(Flow.completionStageFlow(handler), Keep.left())
                 .mapMaterializedValue(lifecycle -> {
-                    CompletionStage<TlsPeer> peer = lifecycle
-                            .handshake()
-                            .thenApply(done -> new TlsPeer(remote, local, done.alpn(), done.certificates()));
+                    CompletionStage<TlsPeer> peer =
+                            lifecycle.handshake().thenApply(done -> TlsPeer.of(remote, local, done));
                     peer.thenApply(protocol.handler()::apply).whenComplete((flow, failure) -> {
                         if (failure == null) {
                             handler.complete(flow);

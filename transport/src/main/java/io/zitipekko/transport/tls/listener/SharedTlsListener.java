@@ -244,9 +244,7 @@ public final class SharedTlsListener {
                 return;
             }
             try {
-                handler.complete(chosen.protocol()
-                        .handler()
-                        .apply(new TlsPeer(remote, local, handshake.alpn(), handshake.certificates())));
+                handler.complete(chosen.protocol().handler().apply(TlsPeer.of(remote, local, handshake)));
             } catch (RuntimeException e) {
                 LOG.error("the handler of protocol '{}' refused a new connection", chosen.alpn(), e);
                 handler.completeExceptionally(e);

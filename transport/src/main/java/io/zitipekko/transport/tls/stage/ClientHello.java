@@ -191,7 +191,7 @@ public record ClientHello(
         return take(in, in.getShort() & 0xffff);
     }
 
-    private static ByteBuffer take(ByteBuffer in, int length) {
+    static ByteBuffer take(ByteBuffer in, int length) {
         if (length > in.remaining()) {
             throw new BufferUnderflowException();
         }

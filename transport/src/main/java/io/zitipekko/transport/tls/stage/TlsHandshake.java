@@ -16,14 +16,20 @@ import javax.net.ssl.SSLSession;
  * @param certificates the peer's certificates. The key of the leaf is proved
  * @param version e.g. {@code TLSv1.3}
  * @param cipherSuite e.g. {@code TLS_AES_128_GCM_SHA256}
+ * @param negotiated what the server's bytes told
  */
-public record TlsHandshake(String alpn, PresentedCertificates certificates, String version, String cipherSuite) {
+public record TlsHandshake(
+        String alpn, PresentedCertificates certificates, String version, String cipherSuite, NegotiatedTls negotiated) {
     /** The outcome of an engine's finished handshake. */
-    static TlsHandshake of(SSLEngine engine) {
+    static TlsHandshake of(SSLEngine engine, NegotiatedTls negotiated) {
         SSLSession session = engine.getSession();
         String alpn = engine.getApplicationProtocol();
         return new TlsHandshake(
-                alpn == null ? "" : alpn, presented(session), session.getProtocol(), session.getCipherSuite());
+                alpn == null ? "" : alpn,
+                presented(session),
+                session.getProtocol(),
+                session.getCipherSuite(),
+                negotiated);
     }
 
     private static PresentedCertificates presented(SSLSession session) {

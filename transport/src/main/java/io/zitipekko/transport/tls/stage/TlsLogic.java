@@ -58,6 +58,10 @@ final class TlsLogic extends TimerGraphStageLogic {
 
     private final RecordInput input = new RecordInput();
     private final OutboundQueue outbound = new OutboundQueue();
+    private final ServerHelloReader serverHello = new ServerHelloReader();
+    /** Whether the engine is the client, so that the ServerHello is among the received bytes. */
+    private boolean client;
+
     private Phase phase = Phase.HELLO;
     private @Nullable SSLEngine engine;
     /** The part of the ClientHello that has arrived. */
@@ -106,6 +110,7 @@ final class TlsLogic extends TimerGraphStageLogic {
 
     private void begin(SSLEngine chosen) throws SSLException {
         engine = chosen;
+        client = chosen.getUseClientMode();
         phase = Phase.HANDSHAKE;
         chosen.beginHandshake();
     }
@@ -237,7 +242,11 @@ final class TlsLogic extends TimerGraphStageLogic {
         }
         if (cipher.position() > 0) {
             written += cipher.position();
-            push(stage.cipherOut, ScratchBuffers.copyOf(cipher));
+            ByteString bytes = ScratchBuffers.copyOf(cipher);
+            if (phase == Phase.HANDSHAKE && !client) {
+                serverHello.read(bytes.asByteBuffer());
+            }
+            push(stage.cipherOut, bytes);
         }
         return cipher.position() > 0 || phase != before;
     }
@@ -270,7 +279,7 @@ final class TlsLogic extends TimerGraphStageLogic {
         }
         phase = Phase.OPEN;
         cancelTimer(DEADLINE);
-        TlsHandshake ended = TlsHandshake.of(e);
+        TlsHandshake ended = TlsHandshake.of(e, serverHello.negotiated());
         renegotiationPossible = TLS_1_2.equals(ended.version());
         handshake.complete(ended);
     }
@@ -517,6 +526,9 @@ final class TlsLogic extends TimerGraphStageLogic {
             } else if (phase == Phase.LINGERING || (engine != null && !computing && engine.isInboundDone())) {
                 considerPulls(); // bytes after the end are ignored
             } else {
+                if (phase == Phase.HANDSHAKE && client) {
+                    serverHello.read(bytes.asByteBuffer());
+                }
                 input.add(bytes);
                 advance();
             }
