@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +41,7 @@ public final class SandboxedCommand implements AutoCloseable {
     private final Runnable unsubscribe;
 
     /** One for each flow that has not yet handed all of the command's data to an open circuit. */
-    private final Set<CompletableFuture<?>> sending = ConcurrentHashMap.newKeySet();
+    private final Map<Circuit, CompletableFuture<?>> sending = new ConcurrentHashMap<>();
 
     /**
      * Sets up the sandbox, and blocks meanwhile.
@@ -76,15 +76,15 @@ public final class SandboxedCommand implements AutoCloseable {
                 : circuit.opened().thenCompose(opened -> read);
         CompletableFuture<?> sent =
                 handedOver.handle((done, failure) -> Done.done()).toCompletableFuture();
-        sending.add(sent);
-        return sent.thenRun(() -> sending.remove(sent));
+        sending.put(circuit, sent);
+        return sent.thenRun(() -> sending.remove(circuit));
     }
 
     /** Starts the command. Returns its exit code as a shell has it, once its last data is on the way. */
     public CompletionStage<Integer> run() {
         return sandbox.run().thenCompose(code -> moment().thenCompose(waited -> sending.isEmpty()
                         ? CompletableFuture.<Void>completedFuture(null)
-                        : CompletableFuture.allOf(sending.toArray(CompletableFuture<?>[]::new))
+                        : CompletableFuture.allOf(sending.values().toArray(CompletableFuture<?>[]::new))
                                 .thenCompose(sent -> moment()))
                 .completeOnTimeout(null, LONGEST_DRAIN.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(drained -> code));
