@@ -32,7 +32,7 @@ class TunnelController extends SilentControllers {
     final Map<String, CreateTunnelTerminatorRequestV2> terminators = new ConcurrentHashMap<>();
     final Map<String, UpdateTunnelTerminatorRequest> updates = new ConcurrentHashMap<>();
     final AtomicInteger updatesToRefuse = new AtomicInteger();
-    volatile boolean refuses;
+    final AtomicInteger terminatorsToRefuse = new AtomicInteger();
     /** The services whose last announcement was a repetition. */
     final Set<String> repeated = ConcurrentHashMap.newKeySet();
 
@@ -61,6 +61,7 @@ class TunnelController extends SilentControllers {
                 } else {
                     repeated.remove(request.getServiceId());
                 }
+                boolean refuses = terminatorsToRefuse.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
                 if (!refuses) {
                     // Like OpenZiti's, it ignores the changes in a second announcement.
                     terminators.merge(

@@ -173,13 +173,12 @@ final class TunnelHostingTest {
 
     @Test
     void aRefusedTerminatorIsAnnouncedAgain() {
-        controller.refuses = true;
-        services.service("web", false, WEB.formatted(""));
-        await().until(() -> !table.all().isEmpty());
+        controller.terminatorsToRefuse.set(1);
 
-        controller.refuses = false;
+        services.service("web", false, WEB.formatted(""));
 
         hosted("web");
+        assertThat(controller.terminatorsToRefuse).hasValue(0);
         await().until(() -> table.all().iterator().next().established());
     }
 
