@@ -40,8 +40,7 @@ public final class DashboardRoutes {
                 () -> new Snapshot(
                         api.model().view(),
                         fabric,
-                        api.cluster().members(),
-                        api.cluster().self(),
+                        api.cluster(),
                         diagnosis.health(Integer.MAX_VALUE),
                         traffic,
                         unmeasured),

@@ -1,6 +1,7 @@
 package io.zitipekko.api.dashboard;
 
 import io.zitipekko.actors.controller.cluster.ClusterMember;
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.diagnosis.Health;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.status.CircuitStatus;
@@ -16,6 +17,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,12 +36,17 @@ import org.jspecify.annotations.Nullable;
 /** The network at one moment, sorted and counted. All work that grows faster than a search is here, so that viewers can share it. */
 final class Snapshot {
 
-    /** @param problem empty if it is healthy */
-    record Controller(String name, String address, boolean leader, boolean self, String problem) {}
+    /**
+     * @param problem empty if it is healthy
+     * @param tls of this controller's connection to it
+     */
+    record Controller(String name, String address, boolean leader, boolean self, String problem, String tls) {}
 
     /**
      * @param connectedHere whether it has a control channel to this controller
      * @param traffic bytes per second; null if unknown
+     * @param tls of its control channel to this controller
+     * @param sdks how many have each TLS version and group; null if unknown
      */
     record Router(
             String id,
@@ -50,7 +57,9 @@ final class Snapshot {
             boolean connectedHere,
             int links,
             int circuits,
-            @Nullable Long traffic) {}
+            @Nullable Long traffic,
+            String tls,
+            @Nullable Map<String, Long> sdks) {}
 
     /**
      * @param source name of the dialing router
@@ -64,7 +73,8 @@ final class Snapshot {
             String state,
             @Nullable Double latency,
             int circuits,
-            @Nullable Long traffic) {
+            @Nullable Long traffic,
+            String tls) {
 
         boolean up() {
             return state.equals("up");
@@ -110,8 +120,7 @@ final class Snapshot {
     Snapshot(
             ModelView view,
             FabricDirectory fabric,
-            List<ClusterMember> members,
-            String self,
+            ControllerCluster cluster,
             Health health,
             Traffic traffic,
             Duration unmeasured) {
@@ -121,13 +130,14 @@ final class Snapshot {
         Map<String, String> routerProblems = note("router", health.routers());
         note("certificate", health.certificates());
         serviceProblems = note("service", health.services());
-        controllers = sorted(members, ClusterMember::id).stream()
+        controllers = sorted(cluster.members(), ClusterMember::id).stream()
                 .map(member -> new Controller(
                         member.id(),
                         member.address(),
                         member.leader(),
-                        member.id().equals(self),
-                        controllerProblems.getOrDefault(member.id(), "")))
+                        member.id().equals(cluster.self()),
+                        controllerProblems.getOrDefault(member.id(), ""),
+                        cluster.tlsWith(member.id()).toString()))
                 .toList();
         services = sorted(view.all(Services.TYPE), Service::name);
         identities = sorted(view.all(Identities.TYPE), Identity::name);
@@ -145,6 +155,8 @@ final class Snapshot {
         List<LinkStatus> known = fabric.links().stream()
                 .filter(link -> link.state() != LinkStatus.State.DUPLICATE)
                 .toList();
+        // A full mesh has many links, but few different texts.
+        Map<NegotiatedTls, String> texts = new HashMap<>();
         links = known.stream()
                 .map(link -> new Link(
                         link.id().value(),
@@ -153,7 +165,8 @@ final class Snapshot {
                         link.usable() ? "up" : link.down() ? "down" : "failed",
                         latency(link, unmeasured),
                         linkCircuits.getOrDefault(link.id(), 0),
-                        traffic.of(link)))
+                        traffic.of(link),
+                        texts.computeIfAbsent(link.tls(), NegotiatedTls::toString)))
                 .sorted(BROKEN_THEN_BUSY_THEN_FAST)
                 .toList();
         Map<RouterId, Integer> routerLinks =
@@ -171,7 +184,9 @@ final class Snapshot {
                             here.contains(router.id()),
                             routerLinks.getOrDefault(router.id(), 0),
                             routerCircuits.getOrDefault(router.id(), 0),
-                            traffic.of(router.id()));
+                            traffic.of(router.id()),
+                            fabric.controlTls(router.id()).toString(),
+                            traffic.sdks(router.id()));
                 })
                 .toList();
     }

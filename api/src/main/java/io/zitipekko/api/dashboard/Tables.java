@@ -62,7 +62,7 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
     Found<Snapshot.Router> routers() {
         return search.in(
                 network.routers,
-                router -> Stream.of(router.name(), router.state(), router.problem()),
+                router -> Stream.of(router.name(), router.state(), router.problem(), router.tls()),
                 Function.identity());
     }
 
@@ -74,8 +74,10 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
         return search.page(
                 network.links.stream()
                         .filter(link -> router.isEmpty() || link.touches(router))
-                        .filter(link ->
-                                matches.test(link.source()) || matches.test(link.dest()) || matches.test(link.state()))
+                        .filter(link -> matches.test(link.source())
+                                || matches.test(link.dest())
+                                || matches.test(link.state())
+                                || matches.test(link.tls()))
                         .toList(),
                 Function.identity());
     }

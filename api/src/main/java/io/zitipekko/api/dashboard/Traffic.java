@@ -6,16 +6,19 @@ import io.zitipekko.actors.controller.event.fabric.RouterEvent;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.metrics.Metric;
+import io.zitipekko.transport.metrics.TlsCounts;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes per second, averaged over a minute, from the latest report of each connected router. Thread-safe. */
+/** Bytes per second, averaged over a minute, and the TLS of SDKs, from the latest report of each connected router. Thread-safe. */
 final class Traffic {
 
     /** @param links has no idle links, because a full mesh consists mostly of them */
-    private record Report(long received, Map<String, Long> links) {}
+    private record Report(long received, Map<String, Long> links, boolean tellsTls, Map<NegotiatedTls, Long> sdks) {}
 
     private final Map<String, Report> reports = new ConcurrentHashMap<>();
 
@@ -40,7 +43,10 @@ final class Traffic {
                 }
             }
         }
-        return new Report(received, links);
+        // A router that counts at all counts the control channel that its report came over.
+        boolean tellsTls =
+                !TlsCounts.of(TlsCounts.Kind.CONTROL, metrics.measurements()).isEmpty();
+        return new Report(received, links, tellsTls, TlsCounts.of(TlsCounts.Kind.EDGE, metrics.measurements()));
     }
 
     /** What the router receives from clients, hosts and links. Null before its first report. */
@@ -48,6 +54,18 @@ final class Traffic {
     Long of(RouterId router) {
         Report report = reports.get(router.value());
         return report == null ? null : report.received();
+    }
+
+    /** The number of SDKs with each TLS version and group. Null if the router does not report it. */
+    @Nullable
+    Map<String, Long> sdks(RouterId router) {
+        Report report = reports.get(router.value());
+        if (report == null || !report.tellsTls()) {
+            return null;
+        }
+        Map<String, Long> sorted = new TreeMap<>();
+        report.sdks().forEach((tls, count) -> sorted.put(tls.toString(), count));
+        return sorted;
     }
 
     /** Both directions together. Null until one of the link's routers has reported. */

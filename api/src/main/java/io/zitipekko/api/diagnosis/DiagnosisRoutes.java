@@ -11,6 +11,7 @@ import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.api.client.ClientContext;
@@ -24,6 +25,7 @@ import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.management.ManagementApi;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +60,7 @@ public final class DiagnosisRoutes {
         if (bindings.contains("edge-management")) {
             routes.add(ApiRoutes.under(ManagementApi.BASE)
                     .get("diagnosis/explain", READ_ALL, handlers::explain)
-                    .get("diagnosis/paths", READ_ALL, ApiHandler.direct(handlers::paths))
+                    .get("diagnosis/paths", READ_ALL, handlers::paths)
                     .get("diagnosis/status", READ_ALL, ApiHandler.direct(handlers::status))
                     .get(
                             "diagnosis/refusals",
@@ -70,6 +72,7 @@ public final class DiagnosisRoutes {
         if (bindings.contains("edge-client")) {
             routes.add(ApiRoutes.under("/edge/client/v1")
                     .get("diagnosis/explain", Access.AUTHENTICATED, handlers::explainOwn)
+                    .get("diagnosis/connections", Access.AUTHENTICATED, handlers::connections)
                     .build());
         }
         return routes;
@@ -84,6 +87,16 @@ public final class DiagnosisRoutes {
         return answer(request, session.identity(), Optional.of(session));
     }
 
+    private CompletionStage<ApiResponse> connections(RequestContext request) {
+        IdentityId caller = context.session(request).identity().id();
+        return Optional.of(required(request, "circuit"))
+                .filter(id -> id.length() <= CircuitId.MAX_LENGTH)
+                .map(CircuitId::new)
+                .flatMap(id -> diagnosis.connections(caller, id, request.peer().tls()))
+                .orElseThrow(() -> ApiErrors.notFound("this controller knows no such open circuit of yours"))
+                .thenApply(connections -> ApiResponse.ok(Json.tree(connections)));
+    }
+
     private CompletionStage<ApiResponse> answer(
             RequestContext request, Identity identity, Optional<AuthenticatedSession> own) {
         String service = required(request, "service");
@@ -94,7 +107,8 @@ public final class DiagnosisRoutes {
                 optional(request, "address").map(DiagnosisRoutes::address),
                 !optional(request, "trial").orElse("true").equals("false"),
                 request.requireCaller().identityId(),
-                own);
+                own,
+                request.peer().tls());
         if (question.trial()
                 && question.address().isPresent()
                 && own.isEmpty()
@@ -124,6 +138,7 @@ public final class DiagnosisRoutes {
             json.set("details", Json.tree(new TreeMap<>(step.details())));
         }
         out.set("appData", Json.tree(answer.appData()));
+        out.set("connections", Json.tree(answer.connections()));
         return out;
     }
 
@@ -139,15 +154,21 @@ public final class DiagnosisRoutes {
         }
     }
 
-    private ApiResponse paths(RequestContext request) {
+    private CompletionStage<ApiResponse> paths(RequestContext request) {
+        return diagnosis
+                .ways(
+                        named(request, "service", Services.TYPE, Services.BY_NAME),
+                        optional(request, "instance").orElse(""),
+                        request.peer().tls())
+                .thenApply(DiagnosisRoutes::listed);
+    }
+
+    private static ApiResponse listed(List<Diagnosis.Way> ways) {
         ArrayNode out = Json.array();
-        for (Diagnosis.Way way : diagnosis.ways(
-                named(request, "service", Services.TYPE, Services.BY_NAME),
-                optional(request, "instance").orElse(""))) {
-            ArrayNode hops = out.addObject()
-                    .put("host", way.host())
-                    .put("problem", way.problem())
-                    .putArray("hops");
+        for (Diagnosis.Way way : ways) {
+            ObjectNode json = out.addObject().put("host", way.host()).put("problem", way.problem());
+            json.set("connections", Json.tree(way.connections()));
+            ArrayNode hops = json.putArray("hops");
             for (Diagnosis.Hop hop : way.hops()) {
                 Duration latency = hop.latency();
                 hops.addObject()

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.zitipekko.actors.controller.ControllerContext;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
@@ -22,6 +23,8 @@ import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.metrics.Metric;
 import io.zitipekko.transport.metrics.PrometheusText;
+import io.zitipekko.transport.metrics.TlsCounts;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -241,6 +244,31 @@ public final class ControllerMetrics implements AutoCloseable {
                 .register(meters.registry());
     }
 
+    /** Counts a new connection to an API. Most are too short for a gauge to see them. */
+    public void connected(NegotiatedTls tls) {
+        Counter.builder("ziti.api.connections")
+                .description("Connections to the HTTP APIs by TLS version and group")
+                .tag("version", tls.version().toString())
+                .tag("group", tls.group().toString())
+                .register(meters.registry())
+                .increment();
+    }
+
+    private TlsCounts tls() {
+        ControllerCluster cluster = controller.cluster();
+        return new TlsCounts()
+                .add(
+                        TlsCounts.Kind.CONTROL,
+                        controller.fabric().routers().stream()
+                                .map(router -> controller.fabric().controlTls(router.id())))
+                .add(
+                        TlsCounts.Kind.CLUSTER,
+                        cluster.members().stream()
+                                .filter(member ->
+                                        member.connected() && !member.id().equals(cluster.self()))
+                                .map(member -> cluster.tlsWith(member.id())));
+    }
+
     /**
      * All measurements in Prometheus' text format.
      *
@@ -258,6 +286,7 @@ public final class ControllerMetrics implements AutoCloseable {
                 .forEach(
                         report -> text.add(report.measurements(), times ? Optional.of(report.at()) : Optional.empty()));
         String self = controller.settings().nodeId();
+        text.add(tls().metrics(self), Optional.empty());
         for (EdgeRouter router : controller.model().view().all(EdgeRouters.TYPE)) {
             if (!router.trusted()) {
                 // Nobody expects it to be online.

@@ -1,9 +1,10 @@
 // The answer of `explain`, and the form that asks for it.
 import { MANAGEMENT, describe, get, hasStatus } from './api.js';
-import { address, button, el, state } from './dom.js';
+import { address, button, el, protection, state } from './dom.js';
 import { refreshNow } from './table.js';
 
 /** @typedef {{step: string, result: 'ok' | 'unknown' | 'failed', text: string, advice: string, commands: string[]}} Step */
+/** @typedef {{kind: string, from: string, to: string, protection: string, seenBy: string}} Connection */
 
 /** @type {Record<string, string>} */
 const LOGIN_STEPS = { enrollment: 'Enrollment', login: 'Login', mfa: 'MFA' };
@@ -37,6 +38,14 @@ function row({ step, result, text, advice, commands }) {
   return el('li', {}, state(RESULTS[result][0], RESULTS[result][1]), el('b', {}, STEPS[step] ?? step), detail);
 }
 
+/** @param {Connection[]} all */
+function connections(all) {
+  const head = el('tr', {}, ...['Connection', 'From', 'To', 'Protection', 'Seen by'].map((name) => el('th', { scope: 'col' }, name)));
+  const rows = all.map((each) => el('tr', {},
+    ...[each.kind, each.from, each.to, protection(each.protection), each.seenBy].map((cell) => el('td', {}, cell))));
+  return all.length > 0 ? [el('table', { 'aria-label': 'Connections' }, el('thead', {}, head), el('tbody', {}, ...rows))] : [];
+}
+
 /**
  * Asks once, not at each poll, because the last step opens a trial connection to the host.
  * @param {string} identity
@@ -46,6 +55,7 @@ function row({ step, result, text, advice, commands }) {
 export function answer(identity, service) {
   const verdict = el('h2', { role: 'status' });
   const list = el('ol', { class: 'steps' });
+  const way = el('div', { class: 'rows' });
   let asked = false;
 
   async function refresh() {
@@ -54,17 +64,19 @@ export function answer(identity, service) {
     verdict.replaceChildren('Checking…');
     try {
       // The operation needs a service, but its first steps do not depend on it.
-      /** @type {{steps: Step[]}} */
+      /** @type {{steps: Step[], connections: Connection[]}} */
       const all = await get(`${MANAGEMENT}/diagnosis/explain`, service ? { identity, service } : { identity, service: '-', trial: 'false' });
       const steps = all.steps.filter((each) => service || each.step in LOGIN_STEPS);
       const has = (/** @type {string} */ result) => steps.some((each) => each.result === result);
       const can = has('failed') ? 'cannot' : has('unknown') ? 'may not be able to' : 'can';
       verdict.replaceChildren(el('bdi', {}, identity), ` ${can} ${service ? 'dial ' : 'log in'}`, el('bdi', {}, service));
       list.replaceChildren(...steps.map(row));
+      way.replaceChildren(...connections(service ? all.connections : []));
     } catch (error) {
       if (hasStatus(error, 401)) throw error;
       verdict.replaceChildren(el('span', { class: 'error' }, describe(error)));
       list.replaceChildren();
+      way.replaceChildren();
     }
   }
 
@@ -72,5 +84,5 @@ export function answer(identity, service) {
     asked = false;
     refreshNow();
   });
-  return { element: el('section', { class: 'card' }, el('div', { class: 'bar' }, verdict, again), list), refresh };
+  return { element: el('section', { class: 'card' }, el('div', { class: 'bar' }, verdict, again), list, way), refresh };
 }

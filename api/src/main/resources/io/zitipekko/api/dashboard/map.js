@@ -3,9 +3,9 @@ import cytoscape from './cytoscape.esm.min.mjs';
 import { button, count, el, latency, link, state, traffic, update } from './dom.js';
 import { refreshNow } from './table.js';
 
-/** @typedef {{name: string, address: string, leader: boolean, self: boolean, problem: string}} Controller */
-/** @typedef {{name: string, state: string, problem: string, version: string, connectedHere: boolean, links: number, circuits: number, traffic: number | null}} Router */
-/** @typedef {{id: string, source: string, dest: string, state: string, latency: number | null, circuits: number, traffic: number | null}} Link */
+/** @typedef {{name: string, address: string, leader: boolean, self: boolean, problem: string, tls: string}} Controller */
+/** @typedef {{name: string, state: string, problem: string, version: string, connectedHere: boolean, links: number, circuits: number, traffic: number | null, tls: string, sdks: Record<string, number> | null}} Router */
+/** @typedef {{id: string, source: string, dest: string, state: string, latency: number | null, circuits: number, traffic: number | null, tls: string}} Link */
 /** @typedef {{counts: Record<string, number>, controllers: Controller[], routers: Router[], links: Link[]}} Overview */
 
 /** More routers stand in a grid instead of a ring. */

@@ -1,6 +1,6 @@
 // What each page consists of. The rows' types are the records of Snapshot.java and Tables.java.
 import { data } from './api.js';
-import { address, count, el, label, latency, link, muted, state, time, traffic, update } from './dom.js';
+import { address, count, el, label, latency, link, muted, protection, state, time, traffic, update } from './dom.js';
 import { answer, question } from './explain.js';
 import { networkMap, tone } from './map.js';
 import { table } from './table.js';
@@ -20,6 +20,13 @@ const tags = ({ first, total }) => el('span', {},
 
 /** @type {(problem: string, healthy: string) => HTMLElement} */
 const health = (problem, healthy) => (problem ? state('bad', label(problem)) : state('good', healthy));
+
+/** @param {Record<string, number> | null} counts by TLS version and group */
+function sdks(counts) {
+  if (counts === null) return protection('unknown');
+  const lines = Object.entries(counts).map(([tls, number]) => el('div', {}, protection(`${count(number)} × ${tls}`)));
+  return lines.length > 0 ? el('div', {}, ...lines) : muted('None');
+}
 
 /** @type {(name: string) => HTMLElement} */
 const toService = (name) => link(name, 'service', { name });
@@ -93,19 +100,22 @@ function routers() {
     ['Status', (row) => health(row.problem, 'Online')],
     ['Role', (row) => (row.leader ? 'Leader' : 'Follower')],
     ['Cluster address', (row) => row.address || muted('–')],
+    ['Cluster TLS', (row) => (row.self ? muted('–') : protection(row.tls))],
   ];
   /** @type {Column<import('./map.js').Router>[]} */
   const router = [
     ['Name', (row) => toRouter(row.name)],
     ['Status', (row) => state(tone(row), label(row.problem || row.state))],
     ['Version', (row) => muted(row.version || '–')],
+    ['Control TLS', (row) => (row.state === 'online' ? protection(row.tls) : muted('–'))],
+    ['SDKs, as it reports', (row) => (row.state === 'online' ? sdks(row.sdks) : muted('–'))],
     ['Links', (row) => count(row.links), 'end'],
     ['Circuits', (row) => count(row.circuits), 'end'],
     ['Traffic', (row) => traffic(row.traffic), 'end'],
   ];
   return [
     table({ title: 'Controllers', source: 'controllers', empty: 'No controllers.', columns: controller }),
-    table({ title: 'Routers', source: 'routers', hint: 'Search by name or status', empty: 'No routers yet. Add one with: ziti-pekko invite NAME --router', columns: router }),
+    table({ title: 'Routers', source: 'routers', hint: 'Search by name, status or TLS', empty: 'No routers yet. Add one with: ziti-pekko invite NAME --router', columns: router }),
   ];
 }
 
@@ -116,11 +126,12 @@ function links(router) {
     ['From', (row) => toRouter(row.source)],
     ['To', (row) => toRouter(row.dest)],
     ['Status', (row) => state(row.state === 'up' ? 'good' : 'bad', label(row.state))],
+    ['TLS, as reported', (row) => protection(row.tls)],
     ['Latency', (row) => latency(row.latency), 'end'],
     ['Circuits', (row) => count(row.circuits), 'end'],
     ['Traffic', (row) => traffic(row.traffic), 'end'],
   ];
-  return [table({ title: 'Broken and busy links first', source: 'links', parameters: { router }, hint: 'Search by router or status', empty: 'No links.', columns })];
+  return [table({ title: 'Broken and busy links first', source: 'links', parameters: { router }, hint: 'Search by router, status or TLS', empty: 'No links.', columns })];
 }
 
 function services() {

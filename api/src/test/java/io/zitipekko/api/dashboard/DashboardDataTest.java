@@ -46,6 +46,16 @@ final class DashboardDataTest {
     }
 
     @Test
+    void tlsThatNobodyReportsIsUnknown() {
+        List.of("a", "b").forEach(network::router);
+        network.link("a", "b", CONNECTED, Duration.ofMillis(12));
+        network.report("a", Map.of("a-b", 500.0));
+
+        assertThat(network.snapshot().links).extracting(Link::tls).containsExactly("unknown");
+        assertThat(network.snapshot().routers).extracting(Snapshot.Router::sdks).containsOnlyNulls();
+    }
+
+    @Test
     void aLargeMapKeepsWhatIsBrokenOrBusyAndCountsTheRest() {
         for (int i = 0; i < 700; i++) {
             network.router("r" + i);

@@ -16,6 +16,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.api.management.ManagementWorld;
 import io.zitipekko.api.management.ManagementWorld.Answer;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +62,7 @@ class FabricApiTest {
                         Duration.ofMillis(1),
                         Duration.ofMillis(2),
                         5,
-                        List.of(new LinkStatus.Connection("link.default", "a", "b"))));
+                        List.of(new LinkStatus.Connection("link.default", "a", "b", NegotiatedTls.UNKNOWN))));
 
         Answer list = world.fabric("GET", "links?limit=500", "");
         JsonNode link = list.data().get(0);

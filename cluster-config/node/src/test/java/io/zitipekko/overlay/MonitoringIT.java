@@ -242,6 +242,20 @@ final class MonitoringIT {
                 .contains("ziti_ingress_rx_bytesrate", "ziti_router_ready", "jvm_memory_used_bytes");
     }
 
+    @Test
+    void connectionsAreCountedByTlsVersionAndGroup() {
+        String counted =
+                "ziti_tls_connections\\{group=\"X25519\\w*\",kind=\"%s\",version=\"1.3\",source_id=\"%s\"} [1-9]";
+        String controller = overlay.network().controller().context().settings().nodeId();
+
+        await().atMost(MiniOverlay.PATIENCE)
+                .untilAsserted(() -> assertThat(get(overlay.network().home().apiUrl(), "/metrics", 200))
+                        .containsPattern("ziti_api_connections_total\\{group=\"X25519")
+                        .containsPattern(counted.formatted("control", controller))
+                        .containsPattern(counted.formatted("link", ".+"))
+                        .containsPattern(counted.formatted("edge", ".+")));
+    }
+
     /** A health checker for pairs of routers takes the IP address between the colons. */
     @Test
     void theHealthOfALinkTellsItsAddresses() throws IOException {

@@ -104,7 +104,7 @@ public final class Dialer {
     /** Dials in data mode, where the router passes trace requests on. */
     public CompletionStage<RouteTrace> trace(String service, DialOptions options) {
         return dial(service, options.withOwnFlowControl(false), true)
-                .thenApply(dialed -> new RouteTrace(dialed.channel(), dialed.open()));
+                .thenApply(dialed -> new RouteTrace(dialed.channel(), dialed.open(), dialed.connection()));
     }
 
     private CompletionStage<Dialed> dial(String name, DialOptions options, boolean mayRetry) {

@@ -25,10 +25,21 @@ public final class RouteTrace implements AutoCloseable {
 
     private final EdgeChannel channel;
     private final OpenConnection open;
+    private final OutgoingConnection connection;
 
-    RouteTrace(EdgeChannel channel, OpenConnection open) {
+    RouteTrace(EdgeChannel channel, OpenConnection open, OutgoingConnection connection) {
+        this.connection = connection;
         this.channel = channel;
         this.open = open;
+    }
+
+    public OutgoingConnection connection() {
+        return connection;
+    }
+
+    /** The version and group of the connection to the edge router, as in {@code TLS 1.3 X25519MLKEM768}. */
+    public String tls() {
+        return channel.channel().peer().tls().toString();
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param entity id of the link or router that the measurement is about; empty for the whole node. It is a part of the
  *     name in a report, as in {@code link.<id>.latency}
  * @param name without the entity, e.g. {@code link.latency}
- * @param tags for a link the ids of its routers
+ * @param tags for a link the ids of its routers; see also {@link TlsCounts}
  * @param values by OpenZiti's names, e.g. {@code value}, {@code m1_rate}, {@code p95}
  */
 public record Metric(
@@ -56,7 +56,13 @@ public record Metric(
     public static List<Metric> of(MetricsMessage report, Function<String, Map<String, String>> linkTags) {
         List<Metric> out = new ArrayList<>();
         Reading reading = new Reading(report, linkTags, out);
-        report.getIntValuesMap().forEach((name, value) -> reading.add(Type.INT, name, Map.of("value", value)));
+        TlsCounts tls = new TlsCounts();
+        report.getIntValuesMap().forEach((name, value) -> {
+            if (!tls.read(name, value)) {
+                reading.add(Type.INT, name, Map.of("value", value));
+            }
+        });
+        out.addAll(tls.metrics(report.getSourceId()));
         report.getFloatValuesMap().forEach((name, value) -> reading.add(Type.FLOAT, name, Map.of("value", value)));
         report.getMetersMap().forEach((name, meter) -> reading.add(Type.METER, name, values(meter)));
         report.getHistogramsMap().forEach((name, histogram) -> reading.add(Type.HISTOGRAM, name, values(histogram)));

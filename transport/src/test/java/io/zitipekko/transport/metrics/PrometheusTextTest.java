@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.zitipekko.transport.control.proto.metrics.Histogram;
 import io.zitipekko.transport.control.proto.metrics.Meter;
 import io.zitipekko.transport.control.proto.metrics.MetricsMessage;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The names and labels are those that an OpenZiti controller serves for the same report. */
@@ -41,6 +43,23 @@ final class PrometheusTextTest {
                         "ziti_link_tx_bytesrate{sourceRouterId=\"r1\",source_id=\"r1\",source_entity_id=\"l1\"} 12.5");
         assertThat(lines).anyMatch(line -> line.contains("le=\"0.5\""));
         assertThat(lines.stream().filter(line -> line.startsWith("# TYPE"))).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void countsOfConnectionsGetLabelsFromClosedLists() {
+        NegotiatedTls hybrid = NegotiatedTls.parse("TLS 1.3 X25519MLKEM768");
+        MetricsMessage.Builder report = MetricsMessage.newBuilder()
+                .putIntValues("tls.connections:link:1.3:of a later release", 1)
+                .putIntValues("tls.connections:link:1.3:of another", 2)
+                .putIntValues("tls.connections:other:1.3:X25519", 4)
+                .putIntValues("tls.connections:", 8);
+        new TlsCounts().add(TlsCounts.Kind.EDGE, Stream.of(hybrid, hybrid)).writeTo(report);
+
+        assertThat(lines(report, Optional.empty()))
+                .containsExactlyInAnyOrder(
+                        "# TYPE ziti_tls_connections gauge",
+                        "ziti_tls_connections{group=\"X25519MLKEM768\",kind=\"edge\",version=\"1.3\",source_id=\"r1\"} 2",
+                        "ziti_tls_connections{group=\"unknown\",kind=\"link\",version=\"1.3\",source_id=\"r1\"} 3");
     }
 
     @Test

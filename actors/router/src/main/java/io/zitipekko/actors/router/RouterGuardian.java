@@ -50,6 +50,7 @@ import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.memory.SharedMemory;
+import io.zitipekko.transport.metrics.TlsCounts;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.ListenerLimits;
@@ -232,6 +233,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 start.clock(),
                                 tracer)));
         edge.ifPresent(side -> side.totals().forEach(metrics::meter));
+        edge.ifPresent(side -> metrics.count(TlsCounts.Kind.EDGE, side::tls));
+        metrics.count(TlsCounts.Kind.CONTROL, connections::tls);
         tunneler = settings.tunnel()
                 .map(tunnel -> Tunneler.start(
                         context,

@@ -14,6 +14,8 @@ import io.zitipekko.node.NodeException;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.sdk.dial.RouteTrace;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.text.ProgramName;
@@ -423,6 +425,34 @@ final class ExplainIT {
         assertThat(say("edge", "traceroute", "db", "-c", aliceFile(), "-n").text())
                 .containsSubsequence("xgress/edge", "forwarder[router-a]", "forwarder[router-b]")
                 .doesNotContain("ERROR");
+    }
+
+    @Test
+    void eachConnectionOfTheWayShowsItsTlsAndWhoseWordThatIs() throws IOException {
+        String tls = " +TLS 1.3 X25519\\w* +";
+        ZitiContext connected = await(ZitiContext.connect(system, alice));
+        try (RouteTrace trace = await(connected.trace("db", DialOptions.DEFAULTS))) {
+            assertThat(say("explain", ALICE, "db").text())
+                    .containsPattern("edge +alice .* router-a" + tls + "router-a")
+                    .containsPattern("link +router-a +router-b" + tls + "router-[ab]")
+                    .containsPattern("edge +db1 +router-b" + tls + "router-b")
+                    .containsPattern("control +router-b +controller" + tls + "controller")
+                    .containsPattern("api +you +controller" + tls + "controller");
+            assertThatThrownBy(() -> await(host.get("diagnosis/connections?circuit="
+                            + trace.connection().circuitId())))
+                    .hasMessageContaining("no such open circuit of yours");
+        } finally {
+            await(connected.close());
+        }
+        assertThat(say("ping", "db").text()).containsPattern("edge +db1 +router-b" + tls + "router-b");
+        for (String command : List.of("explain", "ping")) {
+            String text = say(command, "-i", aliceFile(), "db").text();
+            assertThat(text.substring(text.indexOf("CONNECTION")))
+                    .containsPattern("edge +you +router 1" + tls + "you")
+                    .containsPattern("link +router 1 +router 2" + tls)
+                    .containsPattern("edge +host +router 2" + tls)
+                    .doesNotContain("db1", "router-b");
+        }
     }
 
     @Test

@@ -242,13 +242,7 @@ public final class ControllerNode {
                 controller.system(),
                 file,
                 control,
-                web -> http(
-                        file,
-                        web,
-                        controller,
-                        member,
-                        metrics.filter(m -> web.bindings().contains("metrics")),
-                        snapshots),
+                web -> http(file, web, controller, member, metrics, snapshots),
                 address -> ConnectionRefusals.at(address, context.events(), context.clock()));
     }
 
@@ -382,7 +376,7 @@ public final class ControllerNode {
                 c.events(),
                 c.clock());
         ClientContext client = new ClientContext(api, c.sessions(), c.fabric(), NetworkCa.of(settings));
-        List<ApiRoutes> others = others(web, metrics, api, snapshots);
+        List<ApiRoutes> others = others(web, metrics.filter(m -> web.bindings().contains("metrics")), api, snapshots);
         others.addAll(
                 DiagnosisRoutes.routes(web.bindings(), controller.running().diagnosis(), client));
         // An operator's own page keeps its path.
@@ -395,16 +389,17 @@ public final class ControllerNode {
                     settings.network().initialLinkLatency()));
         }
         LOG.debug("web server {} serves {}", web.name(), web.bindings());
-        return TlsServerProtocol.https(
-                web.identity(),
-                web.tlsVersions(),
-                ControllerApi.handler(
-                        client,
-                        settings.nodeId(),
-                        web.bindings(),
-                        web.oidc().map(options -> oidc(web, options, c)),
-                        member.map(ClusterMembership.class::cast),
-                        others));
+        var handler = ControllerApi.handler(
+                client,
+                settings.nodeId(),
+                web.bindings(),
+                web.oidc().map(options -> oidc(web, options, c)),
+                member.map(ClusterMembership.class::cast),
+                others);
+        return TlsServerProtocol.https(web.identity(), web.tlsVersions(), peer -> {
+            metrics.ifPresent(measured -> measured.connected(peer.tls()));
+            return handler.apply(peer);
+        });
     }
 
     private static List<ApiRoutes> others(

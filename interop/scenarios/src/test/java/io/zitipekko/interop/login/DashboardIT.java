@@ -187,8 +187,9 @@ final class DashboardIT {
         browser.awaitText("db1\nOnline\nEnrolled #hosts");
         browser.click("nav [href='#/routers']");
         browser.awaitText("serves this page");
+        browser.awaitText("1 × TLS 1.3 X25519");
         browser.click("nav [href='#/links']");
-        assertThat(browser.awaitText("kB/s")).contains("b " + HOSTILE);
+        assertThat(browser.awaitText("kB/s")).contains("b " + HOSTILE, "TLS 1.3 X25519");
         assertThat(browser.run("return document.querySelectorAll('main img').length")
                         .asInt())
                 .isZero();

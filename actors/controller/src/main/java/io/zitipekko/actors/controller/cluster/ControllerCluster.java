@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.cluster;
 
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,11 @@ public interface ControllerCluster {
 
     /** All members of the log, this one included, in the order of their ids. */
     List<ClusterMember> members();
+
+    /** The version and group of this controller's newest connection to another. Unknown if it is out of reach. */
+    default NegotiatedTls tlsWith(String nodeId) {
+        return NegotiatedTls.UNKNOWN;
+    }
 
     /**
      * Whether the process of another controller has ended, and has not started again. False for one that is only out of

@@ -8,5 +8,10 @@ import java.util.Map;
  *
  * @param steps up to the first that fails
  * @param appData the app data that a tunneler would send with this dial; empty if the identity may not dial
+ * @param connections those of the path, if there is one. The identity itself gets none, and asks about its circuit
  */
-public record Answer(List<Step> steps, Map<String, String> appData) {}
+public record Answer(List<Step> steps, Map<String, String> appData, List<Connection> connections) {
+    Answer(List<Step> steps, Map<String, String> appData) {
+        this(steps, appData, List.of());
+    }
+}

@@ -13,6 +13,7 @@ import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.identity.IdentityStatus;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Model;
@@ -38,6 +39,8 @@ import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
+import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -70,7 +73,7 @@ public final class Diagnosis {
     public record Hop(String router, @Nullable Duration latency) {}
 
     /** @param hops the first router only if there is a {@code problem} */
-    public record Way(List<Hop> hops, String host, String problem) {}
+    public record Way(List<Hop> hops, String host, String problem, List<Connection> connections) {}
 
     private final ControllerSettings settings;
     private final Model model;
@@ -156,13 +159,17 @@ public final class Diagnosis {
         if (question.ownSession().isEmpty()) {
             return walk(question);
         }
-        if (!questionsOfUsers.take(question.asker())) {
+        return forUser(question.asker(), () -> walk(question))
+                .thenApply(answer ->
+                        new Answer(answer.steps().stream().map(Step::redacted).toList(), answer.appData()));
+    }
+
+    private <T> CompletionStage<T> forUser(IdentityId asker, Supplier<CompletionStage<T>> work) {
+        if (!questionsOfUsers.take(asker)) {
             return CompletableFuture.failedFuture(new BoundedWork.Overloaded("diagnosis"));
         }
-        return CompletableFuture.completedStage(question)
-                .thenCompose(this::walk)
-                .thenApply(answer ->
-                        new Answer(answer.steps().stream().map(Step::redacted).toList(), answer.appData()))
+        return CompletableFuture.completedStage(work)
+                .thenCompose(Supplier::get)
                 .whenComplete((answer, failure) -> questionsOfUsers.finished());
     }
 
@@ -221,10 +228,39 @@ public final class Diagnosis {
                             && add(steps, () -> policies.host(identity, question.instance()));
                     return goesOn
                             ? new RouteSteps(view, fabric, trials, quota, question, service).from(ingresses, mayDial)
-                            : CompletableFuture.completedStage(List.<Step>of());
+                            : CompletableFuture.completedStage(RouteSteps.Found.NOTHING);
                 })
-                .thenApply(last ->
-                        new Answer(Stream.concat(steps.stream(), last.stream()).toList(), appData));
+                .thenCompose(last -> {
+                    steps.addAll(last.steps());
+                    return last.chosen()
+                            .filter(any -> !own)
+                            .map(chosen -> connections(view, Optional.of(identity.id()), chosen, question.api()))
+                            .orElse(CompletableFuture.completedStage(List.of()));
+                })
+                .thenApply(connections -> new Answer(steps, appData, connections));
+    }
+
+    private CompletionStage<List<Connection>> connections(
+            ModelView view, Optional<IdentityId> client, TerminatorSelection.Chosen chosen, NegotiatedTls api) {
+        return new Connections(view, fabric, cluster, chosen.path(), true)
+                .all(client, Optional.of(chosen.terminator()), api);
+    }
+
+    /**
+     * The connections of an open circuit beyond its first router, without names. Fails like {@link #explain}.
+     *
+     * @param api the caller's connection
+     * @return empty unless the caller has dialed this circuit
+     */
+    public Optional<CompletionStage<List<Connection>>> connections(IdentityId caller, CircuitId id, NegotiatedTls api) {
+        return fabric.circuit(id)
+                .filter(circuit -> caller.value().equals(circuit.tags().get("clientId")))
+                .map(circuit -> forUser(caller, () -> new Connections(
+                                model.view(), fabric, cluster, new Path(circuit.nodes(), circuit.links(), 0), false)
+                        .all(
+                                Optional.empty(),
+                                fabric.terminator(circuit.terminatorId()).map(TerminatorStatus::terminator),
+                                api)));
     }
 
     /** Takes the next step unless one has failed. Returns whether the way goes on after it. */
@@ -276,24 +312,29 @@ public final class Diagnosis {
     }
 
     /** The path that a dial would take from each of the service's online routers, for the first few by name. */
-    public List<Way> ways(Service service, String instance) {
+    public CompletionStage<List<Way>> ways(Service service, String instance, NegotiatedTls api) {
         ModelView view = model.view();
         CircuitDial dial = new CircuitDial(
                 service, instance, PeerData.EMPTY, "", "", Optional.empty(), Optional.empty(), Optional.empty());
-        return view.all(EdgeRouters.TYPE).stream()
+        List<CompletableFuture<Way>> ways = view.all(EdgeRouters.TYPE).stream()
                 .filter(router -> CircuitAdmission.mayUse(router.id(), service, view)
                         && fabric.router(router.id()).isPresent())
                 .sorted(Comparator.comparing(EdgeRouter::name))
                 .limit(MOST_ROUTERS)
-                .map(router -> way(view, router, trials.select(router.id(), dial, Set.of())))
+                .map(router -> way(view, router, trials.select(router.id(), dial, Set.of()), api)
+                        .toCompletableFuture())
                 .toList();
+        return CompletableFuture.allOf(ways.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all -> ways.stream().map(CompletableFuture::join).toList());
     }
 
-    private Way way(ModelView view, EdgeRouter from, TerminatorSelection.Outcome outcome) {
+    private CompletionStage<Way> way(
+            ModelView view, EdgeRouter from, TerminatorSelection.Outcome outcome, NegotiatedTls api) {
         List<Hop> hops = new ArrayList<>(List.of(new Hop(from.name(), null)));
         if (!(outcome instanceof TerminatorSelection.Chosen chosen)) {
             String text = ((TerminatorSelection.None) outcome).failure().text();
-            return new Way(hops, "", text.replace(Names.quoted(from.id().value()), Names.quoted(from.name())));
+            String problem = text.replace(Names.quoted(from.id().value()), Names.quoted(from.name()));
+            return CompletableFuture.completedStage(new Way(hops, "", problem, List.of()));
         }
         Path path = chosen.path();
         for (int i = 0; i < path.links().size(); i++) {
@@ -304,6 +345,7 @@ public final class Diagnosis {
             hops.add(new Hop(Names.router(view, path.nodes().get(i + 1)), latency.orElse(null)));
         }
         IdentityId host = chosen.terminator().hostId();
-        return new Way(hops, host == null ? chosen.terminator().address() : Names.identity(view, host), "");
+        String name = host == null ? chosen.terminator().address() : Names.identity(view, host);
+        return connections(view, Optional.empty(), chosen, api).thenApply(all -> new Way(hops, name, "", all));
     }
 }

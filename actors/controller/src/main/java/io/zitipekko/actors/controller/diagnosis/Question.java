@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param asker the caller, whose trials are limited
  * @param ownSession present if the identity asks about itself. Only this session's device counts then, and the answer
  *     is redacted
+ * @param api the caller's connection
  */
 public record Question(
         Identity identity,
@@ -24,4 +26,5 @@ public record Question(
         Optional<TransportAddress> address,
         boolean trial,
         IdentityId asker,
-        Optional<AuthenticatedSession> ownSession) {}
+        Optional<AuthenticatedSession> ownSession,
+        NegotiatedTls api) {}

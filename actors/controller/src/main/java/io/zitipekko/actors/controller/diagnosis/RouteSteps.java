@@ -42,11 +42,16 @@ record RouteSteps(
         Question question,
         Service service) {
 
+    /** @param chosen the path and host that a dial would take */
+    record Found(List<Step> steps, Optional<TerminatorSelection.Chosen> chosen) {
+        static final Found NOTHING = new Found(List.of(), Optional.empty());
+    }
+
     /**
      * @param ingresses the routers that the client may choose, at least one
      * @param mayDial whether all earlier steps hold. Otherwise the host gets no connection in the identity's name
      */
-    CompletionStage<List<Step>> from(List<RouterId> ingresses, boolean mayDial) {
+    CompletionStage<Found> from(List<RouterId> ingresses, boolean mayDial) {
         Identity identity = question.identity();
         PeerData data = target(Optional.empty()).peerData();
         List<RouterId> cutOff = new ArrayList<>();
@@ -73,19 +78,20 @@ record RouteSteps(
             return done(noPath(cutOff, true));
         }
         Step path = cutOff.isEmpty() ? PATH.ok(way(best.path())) : noPath(cutOff, false);
+        Optional<TerminatorSelection.Chosen> chosen = Optional.of(best);
         if (!question.trial()) {
-            return done(path);
+            return CompletableFuture.completedStage(new Found(List.of(path), chosen));
         }
         return (mayDial
                         ? trial(dial, best)
                         : CompletableFuture.completedStage(
                                 TARGET.unknown("not tried, because it is not certain that the identity may dial")
                                         .open()))
-                .thenApply(target -> List.of(path, target));
+                .thenApply(target -> new Found(List.of(path, target), chosen));
     }
 
-    private static CompletionStage<List<Step>> done(Step last) {
-        return CompletableFuture.completedStage(List.of(last));
+    private static CompletionStage<Found> done(Step last) {
+        return CompletableFuture.completedStage(new Found(List.of(last), Optional.empty()));
     }
 
     private String way(Path path) {

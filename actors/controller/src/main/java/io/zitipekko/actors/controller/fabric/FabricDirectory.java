@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,11 @@ public interface FabricDirectory {
     /** The number of controllers to which the router has a control channel. */
     default int controllersOf(RouterId router) {
         return router(router).isPresent() ? 1 : 0;
+    }
+
+    /** The version and group of the router's control channel to this controller. Unknown if it has none. */
+    default NegotiatedTls controlTls(RouterId router) {
+        return NegotiatedTls.UNKNOWN;
     }
 
     /** All routers with a control channel to this controller, ordered by id. */

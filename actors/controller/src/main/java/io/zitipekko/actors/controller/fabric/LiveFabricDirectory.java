@@ -36,6 +36,7 @@ import io.zitipekko.transport.control.proto.InspectRequest;
 import io.zitipekko.transport.control.proto.InspectResponse;
 import io.zitipekko.transport.control.proto.edge.RouterDataModelValidateResponse;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,6 +109,11 @@ final class LiveFabricDirectory implements FabricDirectory {
                 .map(ConnectedRouter::status)
                 .sorted(Comparator.comparing(s -> s.id().value()))
                 .toList();
+    }
+
+    @Override
+    public NegotiatedTls controlTls(RouterId router) {
+        return state.routers().get(router).map(ConnectedRouter::tls).orElse(NegotiatedTls.UNKNOWN);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.status;
 
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Duration;
 import java.util.List;
 
@@ -38,6 +39,13 @@ public record LinkStatus(
         return state == State.CONNECTED && !down;
     }
 
+    /** The version and group of its oldest underlay. Unknown if the source is OpenZiti's, or of an older release. */
+    public NegotiatedTls tls() {
+        return connections.isEmpty()
+                ? NegotiatedTls.UNKNOWN
+                : connections.get(0).tls();
+    }
+
     /** The states of a link. */
     public enum State {
         CONNECTED("Connected"),
@@ -56,6 +64,6 @@ public record LinkStatus(
         }
     }
 
-    /** An underlay: its type and both socket addresses, as the source sees them. */
-    public record Connection(String type, String source, String dest) {}
+    /** An underlay: its type, both socket addresses and its TLS, as the source sees them. */
+    public record Connection(String type, String source, String dest, NegotiatedTls tls) {}
 }

@@ -14,6 +14,7 @@ import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.TlsPeer;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,6 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -280,6 +282,11 @@ public final class ControllerConnections implements ControllerClient {
                             Duration.ofNanos(now - c.heardAt));
                 })
                 .toList();
+    }
+
+    /** The version and group of each channel. */
+    public Stream<NegotiatedTls> tls() {
+        return connections.values().stream().map(c -> c.channel.peer().tls());
     }
 
     /** Whether any controller has been connected since the start. */

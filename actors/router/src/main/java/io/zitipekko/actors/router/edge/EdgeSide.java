@@ -34,6 +34,7 @@ import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import io.zitipekko.transport.tls.listener.WebSocketProtocol;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -270,6 +271,20 @@ public final class EdgeSide implements AutoCloseable {
                         session.identityId(), id -> new ArrayList<>())
                 .add(connection.channel().peer())));
         return found;
+    }
+
+    /** The version and group of each channel. */
+    public Stream<NegotiatedTls> tls() {
+        return tls(channels());
+    }
+
+    /** @param identity an id as a controller has sent it */
+    public Stream<NegotiatedTls> tlsOf(String identity) {
+        return tls(EntityId.isPossible(identity) ? services.registry().of(new IdentityId(identity)) : List.of());
+    }
+
+    private static Stream<NegotiatedTls> tls(Collection<EdgeConnection> channels) {
+        return channels.stream().map(connection -> connection.channel().peer().tls());
     }
 
     /** Number of terminators that SDKs host here. */

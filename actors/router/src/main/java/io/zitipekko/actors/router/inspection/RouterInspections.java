@@ -14,6 +14,7 @@ import io.zitipekko.actors.router.forwarder.Forwarder;
 import io.zitipekko.actors.router.link.LinkTable;
 import io.zitipekko.actors.router.link.RouterLink;
 import io.zitipekko.actors.router.tunnel.Tunneler;
+import io.zitipekko.transport.control.EdgeTls;
 import io.zitipekko.transport.control.StackDump;
 import io.zitipekko.transport.control.proto.LinkConn;
 import io.zitipekko.transport.control.proto.LinkConnState;
@@ -73,6 +74,10 @@ public final class RouterInspections {
                         DeviceReport.INSPECTION,
                         asked -> edge.map(
                                 side -> CompletableFuture.completedStage(DeviceReport.write(side.devices(asked)))))
+                .onEach(
+                        EdgeTls.INSPECTION,
+                        identity ->
+                                edge.map(side -> CompletableFuture.completedStage(EdgeTls.write(side.tlsOf(identity)))))
                 .on("router-data-model-index", () -> position().toString())
                 .on("router-controllers", () -> controllers(controllers.status())
                         .toString());

@@ -12,6 +12,7 @@ import io.zitipekko.transport.control.proto.LinkConn;
 import io.zitipekko.transport.control.proto.LinkConnState;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.logging.LogSubject;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import io.zitipekko.transport.xgress.XgressAddress;
 import io.zitipekko.transport.xgress.XgressContentType;
 import java.net.InetAddress;
@@ -60,6 +61,10 @@ public final class RouterLink implements LinkPort, LogSubject {
     /** Whether this router dialed the link. */
     public boolean isDialed() {
         return dialed;
+    }
+
+    public NegotiatedTls tls() {
+        return payloads.peer().tls();
     }
 
     public RouterId remote() {
@@ -135,7 +140,8 @@ public final class RouterLink implements LinkPort, LogSubject {
             out.addConns(LinkConn.newBuilder()
                     .setType(type == null ? u.type() : type)
                     .setLocalAddr("tcp:" + numeric(u.peer().local()))
-                    .setRemoteAddr("tcp:" + numeric(u.peer().remote())));
+                    .setRemoteAddr("tcp:" + numeric(u.peer().remote()))
+                    .setTls(u.peer().tls().toString()));
         }
     }
 

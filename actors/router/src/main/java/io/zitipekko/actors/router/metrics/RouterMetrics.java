@@ -10,16 +10,21 @@ import io.zitipekko.actors.router.link.RouterLink;
 import io.zitipekko.transport.control.proto.metrics.Histogram;
 import io.zitipekko.transport.control.proto.metrics.MetricsMessage;
 import io.zitipekko.transport.control.proto.metrics.UsageCounter;
+import io.zitipekko.transport.metrics.TlsCounts;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * This router's measurements, under OpenZiti's names where it has them (protocol/03 section 13). The data plane only
@@ -48,6 +53,8 @@ public final class RouterMetrics implements TrafficReader {
     private final Map<String, Flow> byLink = new HashMap<>();
     private final Map<String, Counted> counted = new HashMap<>();
     private final UsageIntervals usage;
+    private final Map<TlsCounts.Kind, Supplier<Stream<NegotiatedTls>>> connections =
+            new EnumMap<>(TlsCounts.Kind.class);
     private Instant measured;
 
     /**
@@ -71,6 +78,7 @@ public final class RouterMetrics implements TrafficReader {
         this.usage = new UsageIntervals(interval);
         this.clock = clock;
         this.measured = clock.instant();
+        connections.put(TlsCounts.Kind.LINK, () -> links.all().stream().map(RouterLink::tls));
     }
 
     /**
@@ -80,6 +88,11 @@ public final class RouterMetrics implements TrafficReader {
      */
     public synchronized void meter(String name, LongSupplier total) {
         counted.put(name, new Counted(total, new Rate()));
+    }
+
+    /** Adds open connections to count by TLS version and group. */
+    public synchronized void count(TlsCounts.Kind kind, Supplier<Stream<NegotiatedTls>> open) {
+        connections.put(kind, open);
     }
 
     /** Reads the counters of the data plane. */
@@ -160,6 +173,9 @@ public final class RouterMetrics implements TrafficReader {
             }
         }
         counted.forEach((name, one) -> out.putMeters(name, one.rate().toMeter()));
+        TlsCounts tls = new TlsCounts();
+        connections.forEach((kind, open) -> tls.add(kind, open.get()));
+        tls.writeTo(out);
         return out.putIntValues("edge.connections", sdkChannels.getAsInt())
                 .putIntValues("forwarder.waiting_bytes", waiting.getAsLong())
                 .putIntValues("forwarder.circuits", forwarder.circuitCount())

@@ -1,6 +1,7 @@
 package io.zitipekko.command.edge.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
@@ -9,7 +10,6 @@ import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.sdk.ZitiException;
-import io.zitipekko.sdk.dial.RouteTrace;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import java.nio.file.Path;
@@ -88,14 +88,15 @@ public final class ExplainCommand implements Callable<Integer> {
     /** Dials first: that reports this device's posture, and shows whether this machine reaches a router. */
     private JsonNode askAsUser(Path identity, String service) {
         return Applications.once(identity, credentials, ziti -> {
-            CompletionStage<RouteTrace> dialed = choice.dial(ziti, service).thenApply(connection -> {
-                connection.close();
-                return connection;
-            });
+            CompletionStage<ArrayNode> dialed = choice.dial(ziti, service)
+                    .thenCompose(
+                            trace -> ConnectionTable.of(ziti, trace).whenComplete((rows, failure) -> trace.close()));
             Optional<String> refusal = Foreground.await(dialed.handle((connection, failure) ->
                     Optional.ofNullable(failure).map(cause -> Explanation.of(ZitiException.unwrapped(cause)))));
             ObjectNode answer = (ObjectNode) Foreground.await(ziti.get(choice.explain(service, true)));
-            if (refusal.isPresent() && !answer.path("result").asText().equals("failed") && !needsAddress(answer)) {
+            if (refusal.isEmpty()) {
+                answer.set("connections", Foreground.await(dialed));
+            } else if (!answer.path("result").asText().equals("failed") && !needsAddress(answer)) {
                 answer.put("result", "failed")
                         .withArray("steps")
                         .addObject()
@@ -127,6 +128,7 @@ public final class ExplainCommand implements Callable<Integer> {
                 worst = step;
             }
         }
+        ConnectionTable.print(List.of(answer.path("connections")));
         String identity = "'" + Terminal.text(answer.path("identity")) + "'";
         String service = "'" + Terminal.text(answer.path("service")) + "'";
         System.out.println();

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ping}: the path to a service, with the time of each hop. */
 @Command(
         name = "ping",
-        description = "Show the path to a service, with the time of each hop.",
+        description = "Show the path to a service, with the time of each hop and the TLS of each connection.",
         footer = {
             "",
             "With -i, it dials the service and measures the round trip to each hop. Without, it shows an administrator the"
@@ -57,11 +57,13 @@ public final class PingCommand implements Callable<Integer> {
 
     private int measure(ZitiContext ziti) {
         List<RouteTrace.Hop> hops = new ArrayList<>();
+        JsonNode connections;
         try (RouteTrace trace = Foreground.await(choice.dial(ziti, service))) {
             // The first round would also measure the loading of classes.
             Hops.walk(trace, 1, 2, TIMEOUT, (hop, number) -> {});
             // Hop 1 is the circuit's near end, in the same router as hop 2.
             Hops.walk(trace, 2, Hops.MOST, TIMEOUT, (hop, number) -> hops.add(hop));
+            connections = Foreground.await(ConnectionTable.of(ziti, trace));
         } catch (CommandFailure e) {
             throw new CommandFailure(
                     Terminal.text(String.valueOf(e.getMessage())) + ": '" + ProgramName.typed()
@@ -79,6 +81,7 @@ public final class PingCommand implements Callable<Integer> {
             }
         }
         table.print(System.out);
+        ConnectionTable.print(List.of(connections));
         // Some SDKs never answer as hosts, so the circuit's far end is enough.
         return hops.stream().anyMatch(hop -> !Hops.isRouter(hop) && hop.error().isEmpty()) ? 0 : 1;
     }
@@ -109,6 +112,7 @@ public final class PingCommand implements Callable<Integer> {
                     line + (problem.isEmpty() ? " -> host " + Terminal.text(way.path("host")) : ": " + problem));
             code = problem.isEmpty() ? code : 1;
         }
+        ConnectionTable.print(ways.findValues("connections"));
         return code;
     }
 }

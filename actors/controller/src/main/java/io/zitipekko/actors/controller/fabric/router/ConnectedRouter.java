@@ -16,6 +16,7 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.Unroute;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,6 +118,10 @@ public final class ConnectedRouter {
     /** Shows the messages of the channel to {@code tap}; to nobody again if it is null. */
     public void tap(@Nullable ChannelTap tap) {
         channel.tap(tap);
+    }
+
+    public NegotiatedTls tls() {
+        return channel.peer().tls();
     }
 
     /** The remote address of its control connection, {@code host:port}. */

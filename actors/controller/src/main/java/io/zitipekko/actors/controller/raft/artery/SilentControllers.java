@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.raft.artery;
 
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,9 @@ public final class SilentControllers implements Extension {
         private volatile @Nullable Long heardAt;
 
         private volatile @Nullable Long silentAt;
+
+        /** That of the newest connection to it. */
+        volatile NegotiatedTls tls = NegotiatedTls.UNKNOWN;
 
         void heard() {
             heardAt = System.nanoTime();
@@ -97,6 +101,11 @@ public final class SilentControllers implements Extension {
                             + " controllers will stay open. Please report this bug",
                     controller);
         }
+    }
+
+    /** The version and group of the newest connection to a controller. */
+    public NegotiatedTls tlsWith(String controller) {
+        return other(controller).tls;
     }
 
     /** Whether a {@link WatchedEngine} has seen data from the controller. */

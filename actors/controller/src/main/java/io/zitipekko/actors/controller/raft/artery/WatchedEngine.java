@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.raft.artery;
 
+import io.zitipekko.transport.tls.stage.ServerHelloReader;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
@@ -29,6 +30,7 @@ final class WatchedEngine extends SSLEngine {
     private SilentControllers.@Nullable Other other;
 
     private long provedAt;
+    private final ServerHelloReader serverHello = new ServerHelloReader();
 
     WatchedEngine(SSLEngine engine, ControllersOnly trust, SilentControllers silent) {
         super(engine.getPeerHost(), engine.getPeerPort());
@@ -47,6 +49,9 @@ final class WatchedEngine extends SSLEngine {
             peer = trust.name(engine.getSession());
             other = peer.map(silent::other).orElse(null);
             provedAt = System.nanoTime();
+            if (other != null && engine.getUseClientMode()) {
+                other.tls = serverHello.negotiated();
+            }
         }
         if (peer.isPresent()) {
             trust.requireMember(peer.get());
@@ -70,7 +75,12 @@ final class WatchedEngine extends SSLEngine {
         if (other != null && !engine.getUseClientMode()) {
             other.heard();
         }
-        return engine.unwrap(from, to, offset, length);
+        int start = from.position();
+        SSLEngineResult result = engine.unwrap(from, to, offset, length);
+        if (other == null && engine.getUseClientMode()) {
+            serverHello.read(from.slice(start, from.position() - start));
+        }
+        return result;
     }
 
     @Override

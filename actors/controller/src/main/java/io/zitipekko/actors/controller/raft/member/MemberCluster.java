@@ -12,6 +12,7 @@ import io.zitipekko.actors.controller.raft.artery.SilentControllers;
 import io.zitipekko.actors.controller.raft.entry.LogChecksums;
 import io.zitipekko.actors.controller.raft.entry.Replica;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,6 +120,12 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
     public List<ClusterMember> members() {
         String leader = log.leader().orElse("");
         return log.members().stream().map(member -> describe(member, leader)).toList();
+    }
+
+    @Override
+    public NegotiatedTls tlsWith(String nodeId) {
+        OtherController other = others.get(nodeId);
+        return other != null && other.reachable() ? silent.tlsWith(nodeId) : NegotiatedTls.UNKNOWN;
     }
 
     private ClusterMember describe(RaftSettings.Member member, String leader) {

@@ -139,6 +139,21 @@ final class ArteryTlsTest {
         send(again, acceptingAgain);
     }
 
+    @Test
+    void learnsTheVersionAndGroupOfItsConnectionToAnotherController() throws SSLException {
+        SilentControllers silent = new SilentControllers();
+        SSLEngine dialing = ArteryTls.of(() -> identity(controller("n1")), TRUST_DOMAIN, FORMER, silent)
+                .createClientSSLEngine("127.0.0.1", 1);
+        SSLEngine accepting = ArteryTls.of(() -> identity(controller("n2")), TRUST_DOMAIN, FORMER, SILENT)
+                .createServerSSLEngine("127.0.0.1", 1);
+
+        drive(dialing, accepting);
+        send(dialing, accepting);
+
+        assertThat(silent.tlsWith("n2")).asString().startsWith("TLS 1.3 X25519");
+        assertThat(silent.tlsWith("n3")).hasToString("unknown");
+    }
+
     /** On a slow line, beats wait behind large messages. */
     @Test
     void keepsItsConnectionsToAControllerWhileAnyDataComesFromThere() throws SSLException {

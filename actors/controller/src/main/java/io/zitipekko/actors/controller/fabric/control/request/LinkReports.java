@@ -15,6 +15,7 @@ import io.zitipekko.transport.control.proto.LinkStateUpdate;
 import io.zitipekko.transport.control.proto.RouterLinks;
 import io.zitipekko.transport.control.proto.metrics.Histogram;
 import io.zitipekko.transport.control.proto.metrics.MetricsMessage;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +58,8 @@ public record LinkReports(ActorRef<Links.Command> links, Consumer<MetricsMessage
 
     private static List<LinkStatus.Connection> connections(LinkConnState state) {
         return state.getConnsList().stream()
-                .map(c -> new LinkStatus.Connection(c.getType(), c.getLocalAddr(), c.getRemoteAddr()))
+                .map(c -> new LinkStatus.Connection(
+                        c.getType(), c.getLocalAddr(), c.getRemoteAddr(), NegotiatedTls.parse(c.getTls())))
                 .toList();
     }
 
