@@ -51,6 +51,8 @@
     <corretto.crypto.version>2.5.0</corretto.crypto.version>
     <!-- Of the machine that builds; where its native part does not load, the JDK's own cryptography is used. -->
     <corretto.crypto.platform>linux-x86_64</corretto.crypto.platform>
+    <!-- ConscryptHooks uses members that are not public. The TLS tests show whether another version still has them. -->
+    <conscrypt.version>2.10.0</conscrypt.version>
     <lazysodium.version>5.1.4</lazysodium.version>
     <jna.version>5.19.1</jna.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -165,6 +167,8 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><version>${corretto.crypto.version}</version><classifier>${corretto.crypto.platform}</classifier></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bctls-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><version>${conscrypt.version}</version></dependency>
       <dependency><groupId>com.goterl</groupId><artifactId>lazysodium-java</artifactId><version>${lazysodium.version}</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>

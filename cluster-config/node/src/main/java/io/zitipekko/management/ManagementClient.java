@@ -20,8 +20,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -172,8 +169,7 @@ public final class ManagementClient {
      */
     public static List<X509Certificate> fetchAuthorities(String url) {
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new AcceptUnverified()}, new SecureRandom());
+            SSLContext context = SslContexts.anonymousClient(new AcceptUnverified());
             HttpAnswer answer = new HttpsCalls(context, TIMEOUT, LARGEST_ANSWER)
                     .sendAndWait("GET", URI.create(url + "/.well-known/est/cacerts"), Map.of(), null);
             if (answer.status() != 200) {
@@ -186,8 +182,6 @@ public final class ManagementClient {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ManagementException("interrupted", e);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has TLS", e);
         }
     }
 

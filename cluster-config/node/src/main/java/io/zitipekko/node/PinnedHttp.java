@@ -7,10 +7,9 @@ import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.PeerTrust;
+import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.net.URI;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,13 +44,7 @@ public final class PinnedHttp {
      */
     public PinnedHttp(String base, Optional<HttpProxy> proxy) {
         this.base = base;
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {pin}, new SecureRandom());
-            this.http = new HttpsCalls(context, TIMEOUT, LARGEST_BODY, proxy);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has TLS", e);
-        }
+        this.http = new HttpsCalls(SslContexts.anonymousClient(pin), TIMEOUT, LARGEST_BODY, proxy);
     }
 
     private PinnedHttp(String base, SSLContext tls, Optional<HttpProxy> proxy) {

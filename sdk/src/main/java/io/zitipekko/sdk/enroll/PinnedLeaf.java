@@ -5,16 +5,14 @@ import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.PeerTrust;
+import io.zitipekko.transport.tls.SslContexts;
 import java.net.URI;
-import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +28,7 @@ final class PinnedLeaf {
         AtomicReference<X509Certificate> leaf = new AtomicReference<>();
         try {
             // Do only the handshake, because nobody has verified this server yet.
-            new HttpsCalls(context(new Leaf(null, leaf)), timeout, 0)
+            new HttpsCalls(SslContexts.anonymousClient(new Leaf(null, leaf)), timeout, 0)
                     .handshake(address)
                     .toCompletableFuture()
                     .join();
@@ -49,17 +47,7 @@ final class PinnedLeaf {
 
     /** An SSL context that trusts only this certificate. */
     static SSLContext trusting(X509Certificate leaf) {
-        return context(new Leaf(leaf, new AtomicReference<>()));
-    }
-
-    static SSLContext context(X509TrustManager trust) {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {trust}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has TLS", e);
-        }
+        return SslContexts.anonymousClient(new Leaf(leaf, new AtomicReference<>()));
     }
 
     /** Trusts one certificate, or any when {@code expected} is null. The JDK's check of names would refuse underscores. */

@@ -46,7 +46,8 @@ public final class PinnedRoots {
         }
         URI uri = URI.create(controller + "/.well-known/est/cacerts");
         // The request has no secret, and only certificates with a pinned digest are taken from the answer.
-        HttpAnswer unverified = new HttpsCalls(PinnedLeaf.context(new AnyServer()), TIMEOUT, LARGEST_BUNDLE, proxy)
+        HttpAnswer unverified = new HttpsCalls(
+                        SslContexts.anonymousClient(new AnyServer()), TIMEOUT, LARGEST_BUNDLE, proxy)
                 .sendAndWait("GET", uri, Map.of(), null);
         List<X509Certificate> roots;
         try {

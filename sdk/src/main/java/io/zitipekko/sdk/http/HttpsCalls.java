@@ -103,8 +103,8 @@ public final class HttpsCalls {
                 .dispatcher(dispatcher)
                 .connectionPool(new ConnectionPool(MOST_AT_ONCE, KEPT.toSeconds(), TimeUnit.SECONDS))
                 .socketFactory(new PromptSockets())
-                .sslSocketFactory(new NamedHostSockets(tls.getSocketFactory()), new TrustOfTheContext())
-                // The JDK checks the name during the handshake, see NamedHostSockets.
+                .sslSocketFactory(new NamedHostSockets(tls), new TrustOfTheContext())
+                // The trust manager checks the name during the handshake, see NamedHostSockets.
                 .hostnameVerifier((host, session) -> true)
                 .connectionSpecs(List.of(new ConnectionSpec.Builder(ConnectionSpec.MODERN_TLS)
                         .allEnabledTlsVersions()

@@ -1,24 +1,27 @@
 package io.zitipekko.sdk.http;
 
+import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.tls.SslEngines;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Creates TLS sockets that check during the handshake whether the server's certificate names the requested host. */
 final class NamedHostSockets extends SSLSocketFactory {
-    private final SSLSocketFactory sockets;
+    private final SSLContext context;
 
-    NamedHostSockets(SSLSocketFactory sockets) {
-        this.sockets = sockets;
+    NamedHostSockets(SSLContext context) {
+        this.context = context;
     }
 
-    private static Socket checkingNames(Socket socket, String host) {
-        SSLSocket tls = (SSLSocket) socket;
+    @Override
+    public Socket createSocket(Socket connected, String host, int port, boolean autoClose) throws IOException {
+        SSLSocket tls = SslContexts.secure(context, connected, host, port);
         SSLParameters parameters = tls.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         if (host.contains("_")) {
@@ -29,38 +32,37 @@ final class NamedHostSockets extends SSLSocketFactory {
         return tls;
     }
 
-    @Override
-    public Socket createSocket(Socket connected, String host, int port, boolean autoClose) throws IOException {
-        return checkingNames(sockets.createSocket(connected, host, port, autoClose), host);
+    private Socket checkingNames(Socket connected, String host) throws IOException {
+        return createSocket(connected, host, connected.getPort(), true);
     }
 
     @Override
     public Socket createSocket(String host, int port) throws IOException {
-        return checkingNames(sockets.createSocket(host, port), host);
+        return checkingNames(new Socket(host, port), host);
     }
 
     @Override
     public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
-        return checkingNames(sockets.createSocket(host, port, local, localPort), host);
+        return checkingNames(new Socket(host, port, local, localPort), host);
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port) throws IOException {
-        return checkingNames(sockets.createSocket(host, port), host.getHostAddress());
+        return checkingNames(new Socket(host, port), host.getHostAddress());
     }
 
     @Override
     public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
-        return checkingNames(sockets.createSocket(host, port, local, localPort), host.getHostAddress());
+        return checkingNames(new Socket(host, port, local, localPort), host.getHostAddress());
     }
 
     @Override
     public String[] getDefaultCipherSuites() {
-        return sockets.getDefaultCipherSuites();
+        return context.getSocketFactory().getDefaultCipherSuites();
     }
 
     @Override
     public String[] getSupportedCipherSuites() {
-        return sockets.getSupportedCipherSuites();
+        return context.getSocketFactory().getSupportedCipherSuites();
     }
 }

@@ -26,6 +26,14 @@ final class OwnKey extends X509ExtendedKeyManager {
         this.key = key;
     }
 
+    List<X509Certificate> chain() {
+        return List.of(chain);
+    }
+
+    PrivateKey key() {
+        return key;
+    }
+
     private @Nullable String aliasFor(String... keyTypes) {
         String own = kind(key.getAlgorithm());
         return Arrays.stream(keyTypes).map(OwnKey::kind).anyMatch(own::equals) ? ALIAS : null;

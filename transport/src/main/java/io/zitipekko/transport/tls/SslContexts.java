@@ -2,21 +2,28 @@ package io.zitipekko.transport.tls;
 
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.tls.engine.EngineSocket;
+import java.io.IOException;
+import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SSL contexts for code that uses TLS through the JDK, such as {@code java.net.http.HttpClient}. Every connection
- * checks the server's chain and host name, even if that code does not ask for it. A connection is refused when JSSE
- * does not know the host.
+ * SSL contexts for HTTP clients. Every connection checks the server's chain and host name, even if the client does not
+ * ask for it. A connection is refused when JSSE does not know the host. Only the sockets of {@link #secure} have the
+ * hybrid post-quantum group.
  */
 public final class SslContexts {
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -25,13 +32,13 @@ public final class SslContexts {
 
     /** Presents the identity's client chain. Trusts its anchors, or the system's roots when it has none. */
     public static SSLContext client(Identity identity) {
-        return create(
+        return new HttpsContext(
                 new OwnKey(identity.clientChain(), identity.clientKey()), trust(identity.anchors(), identity.clock()));
     }
 
     /** Presents no certificate. Trusts these anchors, or the system's roots when there are none. */
     public static SSLContext anonymousClient(TrustAnchors anchors) {
-        return create(null, trust(anchors, Clock.systemUTC()));
+        return anonymousClient(trust(anchors, Clock.systemUTC()));
     }
 
     /**
@@ -40,15 +47,39 @@ public final class SslContexts {
      * @param clock decides whether the server's certificates are valid
      */
     public static SSLContext anonymousClient(TrustAnchors anchors, Clock clock) {
-        return create(null, trust(anchors, clock));
+        return anonymousClient(trust(anchors, clock));
+    }
+
+    /** Presents no certificate. The trust manager alone judges the server, its name included. */
+    public static SSLContext anonymousClient(X509ExtendedTrustManager trust) {
+        return new HttpsContext(null, trust);
     }
 
     /** Presents no certificate. Trusts only servers under these anchors that have the SPIFFE id of a controller. */
     public static SSLContext anonymousClientOfControllers(TrustAnchors anchors) {
-        return create(null, new ServerVerification(anchors, Clock.systemUTC(), true));
+        return anonymousClient(new ServerVerification(anchors, Clock.systemUTC(), true));
     }
 
-    private static TrustManager trust(TrustAnchors anchors, Clock clock) {
+    /**
+     * A TLS client over a connected socket, which it closes in the end. Prefers the hybrid group if the context is from
+     * this class.
+     */
+    public static SSLSocket secure(SSLContext context, Socket connected, String host, int port) throws IOException {
+        if (context instanceof HttpsContext client) {
+            Optional<SSLEngine> engine;
+            try {
+                engine = SslEngines.nativeClient(client.own, client.trust, host, port);
+            } catch (IllegalStateException | IllegalArgumentException e) {
+                throw new SSLException(e.getMessage(), e);
+            }
+            if (engine.isPresent()) {
+                return new EngineSocket(connected, engine.get());
+            }
+        }
+        return (SSLSocket) context.getSocketFactory().createSocket(connected, host, port, true);
+    }
+
+    private static X509ExtendedTrustManager trust(TrustAnchors anchors, Clock clock) {
         return anchors.isEmpty() ? systemTrust() : new ServerVerification(anchors, clock);
     }
 
@@ -60,11 +91,6 @@ public final class SslContexts {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK has no TLS", e);
         }
-    }
-
-    /** A context without keys, used to ask for the JDK's supported features. */
-    static SSLContext plain() {
-        return create(null, new ServerVerification(TrustAnchors.none(), Clock.systemUTC()));
     }
 
     /**

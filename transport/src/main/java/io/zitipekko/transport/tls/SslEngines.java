@@ -4,31 +4,34 @@ import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.transport.tls.listener.ClientAdmission;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.net.IDN;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.StandardConstants;
-import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Creates TLS engines of the JDK, each for one connection. Every engine has its own context. Contexts remember TLS
- * sessions, and a resumed session would skip the check of the peer's certificate (protocol/01 section 13, S9).
+ * Creates TLS engines, each for one connection. They are {@linkplain NativeTls native} where possible, and then prefer
+ * the hybrid post-quantum group. Otherwise they are the JDK's, unless this process requires that group. No session is
+ * resumed, because that would skip the check of the peer's certificate (protocol/01 section 13, S9).
  */
 public final class SslEngines {
     /**
      * In order of preference. AES-128 is the fastest on all processors with AES instructions; ChaCha is the slowest on
-     * JDK 17.
+     * JDK 17. In TLS 1.3 the native engine has its own order.
      */
     private static final List<String> SUITES = List.of(
             "TLS_AES_128_GCM_SHA256",
@@ -40,8 +43,6 @@ public final class SslEngines {
             "TLS_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
-
-    private static final String[] SUPPORTED_SUITES = supportedSuites();
 
     /**
      * Longer than a ticket may live. With this value the JDK sends no session tickets, which no client could use here.
@@ -56,15 +57,19 @@ public final class SslEngines {
      * @param tls13 whether the client can do TLS 1.3
      */
     public static SSLEngine server(TlsServerProtocol protocol, String alpn, ServerChain chain, boolean tls13) {
-        SSLContext context =
-                SslContexts.create(new OwnKey(chain.chain(), chain.key()), new ClientAdmission(protocol.admit()));
-        if (tls13 && protocol.versions() != TlsVersions.ONLY_1_2) {
-            context.getServerSessionContext().setSessionTimeout(NO_TICKETS_SECONDS);
-        } // In TLS 1.2 the JDK promises a ticket before it looks at the timeout, and clients insist on it.
-        SSLEngine engine = context.createSSLEngine();
+        OwnKey own = new OwnKey(chain.chain(), chain.key());
+        ClientAdmission trust = new ClientAdmission(protocol.admit());
+        boolean required = NativeTls.isRequired();
+        if (required && protocol.versions() == TlsVersions.ONLY_1_2) {
+            throw new IllegalStateException(
+                    "post-quantum key exchange is required, but this listener allows only TLS 1.2");
+        }
+        // In TLS 1.2 the native engine would resume sessions. That version has no hybrid group anyway.
+        boolean modern = required || (tls13 && protocol.versions() != TlsVersions.ONLY_1_2);
+        SSLEngine engine = modern ? engine(own, trust, required, null, -1) : jdk(own, trust, false, null, -1);
         engine.setUseClientMode(false);
-        SSLParameters parameters = parameters(alpn.isEmpty() ? List.of() : List.of(alpn));
-        parameters.setProtocols(protocol.versions().protocols());
+        SSLParameters parameters = parameters(engine, alpn.isEmpty() ? List.of() : List.of(alpn));
+        parameters.setProtocols((modern ? TlsVersions.ONLY_1_3 : protocol.versions()).protocols());
         switch (protocol.clientAuth()) {
             case NONE -> parameters.setNeedClientAuth(false);
             case REQUEST -> parameters.setWantClientAuth(true);
@@ -80,13 +85,30 @@ public final class SslEngines {
     public static SSLEngine client(Identity identity, String host, int port, List<String> alpn) {
         TrustAnchors anchors = identity.anchors();
         boolean systemRoots = anchors.isEmpty();
-        TrustManager trust =
+        X509ExtendedTrustManager trust =
                 systemRoots ? SslContexts.systemTrust() : new ServerVerification(anchors, identity.clock());
-        SSLContext context = SslContexts.create(new OwnKey(identity.clientChain(), identity.clientKey()), trust);
-        SSLEngine engine = context.createSSLEngine(host, port);
+        SSLEngine engine = engine(clientKeyOf(identity), trust, NativeTls.isRequired(), host, port);
+        return asClient(engine, host, alpn, systemRoots);
+    }
+
+    /** An engine for an HTTPS client; empty if only the JDK's can serve. */
+    static Optional<SSLEngine> nativeClient(
+            @Nullable OwnKey own, X509ExtendedTrustManager trust, String host, int port) {
+        return NativeTls.engine(
+                        own == null ? List.of() : own.chain(),
+                        own == null ? null : own.key(),
+                        trust,
+                        NativeTls.isRequired(),
+                        host,
+                        port)
+                .map(engine -> asClient(engine, host, List.of(), true));
+    }
+
+    private static SSLEngine asClient(SSLEngine engine, String host, List<String> alpn, boolean jdkChecksName) {
         engine.setUseClientMode(true);
-        SSLParameters parameters = parameters(alpn);
-        if (systemRoots) {
+        SSLParameters parameters = parameters(engine, alpn);
+        parameters.setProtocols((NativeTls.isRequired() ? TlsVersions.ONLY_1_3 : TlsVersions.BOTH).protocols());
+        if (jdkChecksName) {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
         if (CertificateNames.literalAddress(host) == null) {
@@ -113,9 +135,43 @@ public final class SslEngines {
      * @param dials whether this side dialed
      */
     public static SSLEngine mutual(Identity identity, PeerTrust trust, boolean dials, String host, int port) {
-        SSLContext context = SslContexts.create(new OwnKey(identity.clientChain(), identity.clientKey()), trust);
-        context.getServerSessionContext().setSessionTimeout(NO_TICKETS_SECONDS);
-        SSLEngine engine = context.createSSLEngine(host, port);
+        SSLEngine engine = asMutual(engine(clientKeyOf(identity), trust, NativeTls.isRequired(), host, port), dials);
+        // A load balancer may need the name. The JDK's servers refuse one with an underscore.
+        if (dials && host.contains(".") && !host.contains("_") && CertificateNames.literalAddress(host) == null) {
+            SSLParameters parameters = engine.getSSLParameters();
+            parameters.setServerNames(List.of(serverName(host)));
+            engine.setSSLParameters(parameters);
+        }
+        return engine;
+    }
+
+    /** Whether {@link #hybrid} works in this process. Loads the native engine. */
+    public static boolean hasHybridGroup() {
+        return NativeTls.isAvailable();
+    }
+
+    /**
+     * An engine for TLS 1.3 with the hybrid group and no other. Both sides must present a certificate.
+     *
+     * @param trust judges the other side
+     * @param dials whether this side is the client
+     * @throws IllegalStateException without the native engine, and for a key that it cannot use
+     */
+    public static SSLEngine hybrid(List<X509Certificate> chain, PrivateKey key, PeerTrust trust, boolean dials) {
+        return asMutual(engine(new OwnKey(chain, key), trust, true, null, -1), dials);
+    }
+
+    /**
+     * Derives a key that only the two sides know (RFC 8446 section 7.5).
+     *
+     * @param engine from {@link #hybrid}, after its handshake and before it is closed
+     */
+    public static byte[] export(SSLEngine engine, String label, byte @Nullable [] context, int length)
+            throws SSLException {
+        return NativeTls.export(engine, label, context, length);
+    }
+
+    private static SSLEngine asMutual(SSLEngine engine, boolean dials) {
         engine.setUseClientMode(dials);
         if (!dials) {
             engine.setNeedClientAuth(true);
@@ -124,18 +180,33 @@ public final class SslEngines {
         return engine;
     }
 
-    private static SSLParameters parameters(List<String> alpn) {
-        SSLParameters parameters = new SSLParameters(SUPPORTED_SUITES.clone(), TlsVersions.BOTH.protocols());
+    private static OwnKey clientKeyOf(Identity identity) {
+        return new OwnKey(identity.clientChain(), identity.clientKey());
+    }
+
+    private static SSLEngine engine(
+            OwnKey own, X509ExtendedTrustManager trust, boolean onlyHybrid, @Nullable String host, int port) {
+        return NativeTls.engine(own.chain(), own.key(), trust, onlyHybrid, host, port)
+                .orElseGet(() -> jdk(own, trust, true, host, port));
+    }
+
+    /** Each engine of the JDK has its own context, because contexts remember sessions. */
+    private static SSLEngine jdk(
+            OwnKey own, X509ExtendedTrustManager trust, boolean servesTls13, @Nullable String host, int port) {
+        SSLContext context = SslContexts.create(own, trust);
+        // In TLS 1.2 the JDK promises a ticket before it looks at the timeout, and clients insist on it.
+        if (servesTls13) {
+            context.getServerSessionContext().setSessionTimeout(NO_TICKETS_SECONDS);
+        }
+        return context.createSSLEngine(host, port);
+    }
+
+    private static SSLParameters parameters(SSLEngine engine, List<String> alpn) {
+        List<String> supported = List.of(engine.getSupportedCipherSuites());
+        SSLParameters parameters =
+                new SSLParameters(SUITES.stream().filter(supported::contains).toArray(String[]::new));
         parameters.setUseCipherSuitesOrder(true);
         parameters.setApplicationProtocols(alpn.toArray(new String[0]));
         return parameters;
-    }
-
-    private static String[] supportedSuites() {
-        Set<String> supported = new HashSet<>(
-                Arrays.asList(SslContexts.plain().getSupportedSSLParameters().getCipherSuites()));
-        List<String> usable = new ArrayList<>(SUITES);
-        usable.retainAll(supported);
-        return usable.toArray(new String[0]);
     }
 }

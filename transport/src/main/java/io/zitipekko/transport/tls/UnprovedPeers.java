@@ -32,9 +32,11 @@ public final class UnprovedPeers {
 
     /** Notes a new connection of the port. Returns its engine, or one that ends it if there are too many. */
     public SSLEngine admit(SSLEngine engine) {
-        return hasRoom(engine)
-                ? engine
-                : new RefusingEngine(engine.getSession(), most + " connections are already waiting for a handshake");
+        if (hasRoom(engine)) {
+            return engine;
+        }
+        engine.closeOutbound(); // frees its native memory
+        return new RefusingEngine(engine.getSession(), most + " connections are already waiting for a handshake");
     }
 
     private synchronized boolean hasRoom(SSLEngine engine) {

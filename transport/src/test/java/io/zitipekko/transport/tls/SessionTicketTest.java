@@ -63,7 +63,9 @@ class SessionTicketTest {
         TlsServerProtocol protocol = new TlsServerProtocol(
                 Set.of("x"), () -> node, ClientAuth.REQUIRE, TlsServerProtocol::admitEveryone, peer -> Flow.create());
         SSLEngine server = SslEngines.server(protocol, "x", node.serverChains().get(0), version.equals("TLSv1.3"));
-        SSLEngine client = SslEngines.client(node, "localhost", 1, List.of("x"));
+        // The native client asks for no tickets.
+        SSLEngine client = SslContexts.client(node).createSSLEngine("localhost", 1);
+        client.setUseClientMode(true);
         client.setEnabledProtocols(new String[] {version});
         List<Integer> records = new ArrayList<>();
         client.beginHandshake();

@@ -154,7 +154,11 @@ class UntrustedClientsTest {
             try (SSLSocket socket = connectTls(SslContexts.client(CLIENT), version)) {
                 echo(socket, "hello");
                 assertThat(socket.getSession().getProtocol()).isEqualTo(version);
-                assertThat(socket.getSession().getCipherSuite()).contains("AES_128_GCM");
+                // In TLS 1.3 the native engine takes the client's first AES suite.
+                boolean clientChooses = SslEngines.hasHybridGroup()
+                        && socket.getSession().getProtocol().equals("TLSv1.3");
+                assertThat(socket.getSession().getCipherSuite())
+                        .contains(clientChooses ? "AES_256_GCM" : "AES_128_GCM");
                 assertThat(socket.getSession().getPeerCertificates()[0])
                         .isEqualTo(SERVER.serverChains().get(0).leaf());
             }

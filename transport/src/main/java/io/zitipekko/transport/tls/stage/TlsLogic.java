@@ -70,6 +70,8 @@ final class TlsLogic extends TimerGraphStageLogic {
     private @Nullable ByteString ready;
     /** Whether expensive tasks run on another thread. The engine must not be used until they end. */
     private boolean computing;
+    /** Completes on that thread, also if this stage has stopped meanwhile. */
+    private CompletableFuture<?> computed = CompletableFuture.completedFuture(null);
     /** Whether the engine's outbound side was told to close. */
     private boolean closing;
     /** The alert for a ClientHello that was refused before there was an engine. */
@@ -132,16 +134,20 @@ final class TlsLogic extends TimerGraphStageLogic {
     @Override
     public void postStop() {
         handshake.completeExceptionally(new TlsException("the connection was closed during the TLS handshake"));
-        if (engine != null && !computing) {
-            engine.closeOutbound();
-            try {
-                engine.closeInbound();
-            } catch (SSLException endedWithoutCloseNotify) {
-                // The plain side has learned of this already. The call only lets the engine release its resources.
-                engine = null;
-            }
+        SSLEngine e = engine;
+        if (e != null) {
+            var unused = computed.thenRun(() -> release(e));
         }
         terminated.complete(written > LITTLE);
+    }
+
+    private static void release(SSLEngine e) {
+        e.closeOutbound();
+        try {
+            e.closeInbound();
+        } catch (SSLException endedWithoutCloseNotify) {
+            // The plain side has learned of this already. The call only lets the engine release its resources.
+        }
     }
 
     // ---- ClientHello
@@ -305,7 +311,13 @@ final class TlsLogic extends TimerGraphStageLogic {
         computing = true;
         MessageDispatcher dispatcher = materializer().system().dispatchers().lookup(HANDSHAKE_DISPATCHER);
         try {
-            dispatcher.execute(() -> tasksDone.invoke(run(tasks)));
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            dispatcher.execute(() -> {
+                Optional<Throwable> failure = run(tasks);
+                done.complete(null);
+                tasksDone.invoke(failure);
+            });
+            computed = done;
         } catch (RejectedExecutionException busy) {
             throw new IllegalStateException(
                     "no thread for the TLS handshake: " + HANDSHAKE_DISPATCHER + " is full", busy);

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *       for the plain side.
  *   <li>Completes each direction on its own. The end of the plain inlet becomes close_notify and the end of the cipher
  *       outlet. The peer's close_notify becomes the end of the plain outlet; the other direction stays open. In TLS 1.2
- *       the JDK cannot do this, so there close_notify ends both directions. Cancelling the plain outlet discards
+ *       close_notify ends both directions. Cancelling the plain outlet discards
  *       further received bytes.
  *   <li>Fails with a {@link TlsException} when the handshake fails or takes too long, when a record does not
  *       authenticate, on TLS 1.2 renegotiation, and when the socket ends without close_notify, which may be a

@@ -2,19 +2,16 @@ package io.zitipekko.actors.controller.raft.artery;
 
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.tls.SslEngines;
 import io.zitipekko.transport.tls.UnprovedPeers;
-import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
-import javax.net.ssl.TrustManager;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import scala.Option;
@@ -28,21 +25,19 @@ import scala.Option;
  * <p>One method returns a Scala option, because Pekko's interface requires it.
  */
 public final class ArteryTls implements SSLEngineProvider {
-    private static final String PROTOCOL = "TLSv1.3";
-
-    private final SSLContext context;
+    private final Supplier<Identity> identity;
     private final ControllersOnly trust;
     private final SilentControllers silent;
     private final UnprovedPeers unproved;
     private final HandshakeLimit handshakeLimit;
 
     private ArteryTls(
-            SSLContext context,
+            Supplier<Identity> identity,
             ControllersOnly trust,
             SilentControllers silent,
             UnprovedPeers unproved,
             HandshakeLimit handshakeLimit) {
-        this.context = context;
+        this.identity = identity;
         this.trust = trust;
         this.silent = silent;
         this.unproved = unproved;
@@ -71,13 +66,7 @@ public final class ArteryTls implements SSLEngineProvider {
         Objects.requireNonNull(identity, "identity");
         Objects.requireNonNull(trustDomain, "trustDomain");
         ControllersOnly trust = new ControllersOnly(identity, trustDomain, former);
-        try {
-            SSLContext context = SSLContext.getInstance(PROTOCOL);
-            context.init(new KeyManager[] {new OwnKey(identity)}, new TrustManager[] {trust}, null);
-            return new ArteryTls(context, trust, silent, unproved, handshakeLimit);
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError("every JDK has " + PROTOCOL, e);
-        }
+        return new ArteryTls(identity, trust, silent, unproved, handshakeLimit);
     }
 
     /** The setup for an actor system with {@code pekko.remote.artery.transport = tls-tcp}. */
@@ -87,30 +76,21 @@ public final class ArteryTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
-        SSLEngine engine = engine(hostname, port);
-        engine.setUseClientMode(false);
-        engine.setNeedClientAuth(true);
-        return unproved.admit(engine);
+        return unproved.admit(engine(false, hostname, port));
     }
 
     @Override
     public SSLEngine createClientSSLEngine(String hostname, int port) {
-        WatchedEngine engine = engine(hostname, port);
-        engine.setUseClientMode(true);
+        WatchedEngine engine = engine(true, hostname, port);
         handshakeLimit.start(engine::isUnproved);
         return engine;
     }
 
-    private WatchedEngine engine(String hostname, int port) {
-        SSLEngine engine = context.createSSLEngine(hostname, port);
-        engine.setEnabledProtocols(new String[] {PROTOCOL});
-        return new WatchedEngine(engine, trust, silent);
+    private WatchedEngine engine(boolean dials, String hostname, int port) {
+        return new WatchedEngine(SslEngines.mutual(identity.get(), trust, dials, hostname, port), trust, silent);
     }
 
-    /**
-     * The handshake has checked a new peer. A resumed session skips that, although the peer's authority may have lost its
-     * trust meanwhile.
-     */
+    /** Checks the peer again at the end of the handshake, because its CA may have lost its trust meanwhile. */
     @Override
     public Option<Throwable> verifyClientSession(String hostname, SSLSession session) {
         return verify(session);

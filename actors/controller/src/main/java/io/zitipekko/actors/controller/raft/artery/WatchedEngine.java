@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.raft.artery;
 
+import io.zitipekko.transport.tls.engine.ForwardingEngine;
 import io.zitipekko.transport.tls.stage.ServerHelloReader;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -7,8 +8,6 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * An engine that asks before each piece of data whether its peer is still accepted. So a peer that loses its right loses
  * its open connections, too. A connection to a silent controller ends as well, and the next message opens a new one.
  */
-final class WatchedEngine extends SSLEngine {
+final class WatchedEngine extends ForwardingEngine {
     private static final Logger LOG = LoggerFactory.getLogger(WatchedEngine.class);
 
     private final SSLEngine engine;
@@ -33,7 +32,7 @@ final class WatchedEngine extends SSLEngine {
     private final ServerHelloReader serverHello = new ServerHelloReader();
 
     WatchedEngine(SSLEngine engine, ControllersOnly trust, SilentControllers silent) {
-        super(engine.getPeerHost(), engine.getPeerPort());
+        super(engine);
         this.engine = engine;
         this.trust = trust;
         this.silent = silent;
@@ -81,130 +80,5 @@ final class WatchedEngine extends SSLEngine {
             serverHello.read(from.slice(start, from.position() - start));
         }
         return result;
-    }
-
-    @Override
-    public Runnable getDelegatedTask() {
-        return engine.getDelegatedTask();
-    }
-
-    @Override
-    public void closeInbound() throws SSLException {
-        engine.closeInbound();
-    }
-
-    @Override
-    public boolean isInboundDone() {
-        return engine.isInboundDone();
-    }
-
-    @Override
-    public void closeOutbound() {
-        engine.closeOutbound();
-    }
-
-    @Override
-    public boolean isOutboundDone() {
-        return engine.isOutboundDone();
-    }
-
-    @Override
-    public String[] getSupportedCipherSuites() {
-        return engine.getSupportedCipherSuites();
-    }
-
-    @Override
-    public String[] getEnabledCipherSuites() {
-        return engine.getEnabledCipherSuites();
-    }
-
-    @Override
-    public void setEnabledCipherSuites(String[] suites) {
-        engine.setEnabledCipherSuites(suites);
-    }
-
-    @Override
-    public String[] getSupportedProtocols() {
-        return engine.getSupportedProtocols();
-    }
-
-    @Override
-    public String[] getEnabledProtocols() {
-        return engine.getEnabledProtocols();
-    }
-
-    @Override
-    public void setEnabledProtocols(String[] protocols) {
-        engine.setEnabledProtocols(protocols);
-    }
-
-    @Override
-    public SSLSession getSession() {
-        return engine.getSession();
-    }
-
-    @Override
-    public SSLSession getHandshakeSession() {
-        return engine.getHandshakeSession();
-    }
-
-    @Override
-    public void beginHandshake() throws SSLException {
-        engine.beginHandshake();
-    }
-
-    @Override
-    public HandshakeStatus getHandshakeStatus() {
-        return engine.getHandshakeStatus();
-    }
-
-    @Override
-    public void setUseClientMode(boolean client) {
-        engine.setUseClientMode(client);
-    }
-
-    @Override
-    public boolean getUseClientMode() {
-        return engine.getUseClientMode();
-    }
-
-    @Override
-    public void setNeedClientAuth(boolean need) {
-        engine.setNeedClientAuth(need);
-    }
-
-    @Override
-    public boolean getNeedClientAuth() {
-        return engine.getNeedClientAuth();
-    }
-
-    @Override
-    public void setWantClientAuth(boolean want) {
-        engine.setWantClientAuth(want);
-    }
-
-    @Override
-    public boolean getWantClientAuth() {
-        return engine.getWantClientAuth();
-    }
-
-    @Override
-    public void setEnableSessionCreation(boolean enabled) {
-        engine.setEnableSessionCreation(enabled);
-    }
-
-    @Override
-    public boolean getEnableSessionCreation() {
-        return engine.getEnableSessionCreation();
-    }
-
-    @Override
-    public SSLParameters getSSLParameters() {
-        return engine.getSSLParameters();
-    }
-
-    @Override
-    public void setSSLParameters(SSLParameters parameters) {
-        engine.setSSLParameters(parameters);
     }
 }
