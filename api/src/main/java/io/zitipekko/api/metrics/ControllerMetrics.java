@@ -60,6 +60,7 @@ public final class ControllerMetrics implements AutoCloseable {
         this.controller = controller;
         this.meters = new NodeMeters(controller.settings().nodeId());
         gauges();
+        meters.lease(controller.fabric().lease());
         meters.gauge(
                 "ziti.certificate.remaining.seconds",
                 "Seconds until the first of this controller's certificates expires",

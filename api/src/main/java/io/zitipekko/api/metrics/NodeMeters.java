@@ -12,6 +12,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.transport.metrics.PrometheusText;
 import java.util.function.Supplier;
 
@@ -47,6 +48,20 @@ public final class NodeMeters implements AutoCloseable {
     /** All meters in Prometheus' text format. */
     public String scrape() {
         return registry.scrape(PrometheusText.CONTENT_TYPE);
+    }
+
+    /** Adds the gauges of {@code maxStaleness}, if the node has that setting. */
+    public NodeMeters lease(QuorumLease lease) {
+        return !lease.isLimited()
+                ? this
+                : gauge(
+                                "ziti.stale",
+                                "1 if this node refuses connections because of maxStaleness",
+                                () -> lease.refusal().isPresent() ? 1 : 0)
+                        .gauge(
+                                "ziti.staleness.seconds",
+                                "Seconds since a quorum last confirmed this node's state",
+                                () -> lease.age().toSeconds());
     }
 
     @Override

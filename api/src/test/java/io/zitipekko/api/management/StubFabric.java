@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.LostCircuit;
+import io.zitipekko.actors.controller.status.RevocationReceipt;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.Model;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -149,6 +151,12 @@ public final class StubFabric implements FabricDirectory {
     @Override
     public Set<IdentityId> connectedIdentities(RouterId router) {
         return identities;
+    }
+
+    @Override
+    public CompletionStage<RevocationReceipt> revoke(
+            IdentityId identity, Supplier<CompletionStage<Void>> disable, Duration timeout) {
+        return disable.get().thenApply(done -> new RevocationReceipt(0, List.of(), List.of(), List.of()));
     }
 
     @Override

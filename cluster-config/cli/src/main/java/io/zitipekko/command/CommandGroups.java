@@ -15,7 +15,9 @@ final class CommandGroups {
     private static final List<Group> GROUPS = List.of(
             new Group("Get started", "server invite expose up explain status quickstart"),
             new Group("Use and host services", "tunnel exec proxy host ping enroll"),
-            new Group("Manage the network", "login list create update delete unexpose export plan apply edge fabric"),
+            new Group(
+                    "Manage the network",
+                    "login list create update delete revoke unexpose export plan apply edge fabric"),
             new Group("Run controllers and routers", "controller router run pki agent ops"));
 
     private CommandGroups() {}

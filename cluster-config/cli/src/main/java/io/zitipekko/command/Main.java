@@ -8,6 +8,7 @@ import io.zitipekko.command.cluster.OpsCommand;
 import io.zitipekko.command.create.CreateFileCommand;
 import io.zitipekko.command.edge.DeleteEntities;
 import io.zitipekko.command.edge.EdgeCommand;
+import io.zitipekko.command.edge.access.RevokeCommand;
 import io.zitipekko.command.edge.diagnosis.ExplainCommand;
 import io.zitipekko.command.edge.diagnosis.PingCommand;
 import io.zitipekko.command.edge.diagnosis.StatusCommand;
@@ -73,6 +74,7 @@ import picocli.CommandLine.Command;
     ExplainCommand.class,
     PingCommand.class,
     StatusCommand.class,
+    RevokeCommand.class,
     AgentCommand.class,
     ExposeCommand.class,
     UnexposeCommand.class,
@@ -93,7 +95,7 @@ public final class Main {
 
     /** The commands that use the saved login. */
     private static final Set<String> ADMINISTRATION = Set.of(
-            "edge fabric ops login list ls create update delete invite expose unexpose explain status export plan apply"
+            "edge fabric ops login list ls create update delete invite expose unexpose explain status revoke export plan apply"
                     .split(" "));
 
     private Main() {}

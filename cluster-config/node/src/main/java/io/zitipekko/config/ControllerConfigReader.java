@@ -13,6 +13,7 @@ import io.zitipekko.config.section.FixedLimits;
 import io.zitipekko.config.section.FleetSection;
 import io.zitipekko.config.section.IdentitySection;
 import io.zitipekko.config.section.KeyFetchSection;
+import io.zitipekko.config.section.MaxStaleness;
 import io.zitipekko.config.section.OidcSection;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.config.section.WebSection;
@@ -143,7 +144,8 @@ public final class ControllerConfigReader {
                 .withTotpIssuer(totpIssuer(edge))
                 .withKeyFetch(KeyFetchSection.read(edge))
                 .withTokens(OidcSection.durations(edge, warnings))
-                .withFleet(FleetSection.ofController(root));
+                .withFleet(FleetSection.ofController(root))
+                .withMaxStaleness(MaxStaleness.read(root));
         ClusterSection.warnOfOldSection(root, file, warnings);
         List<EventOutputSettings> events = events();
         FixedLimits.checkController(root);

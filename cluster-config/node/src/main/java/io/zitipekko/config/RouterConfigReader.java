@@ -9,6 +9,7 @@ import io.zitipekko.config.section.FleetSection;
 import io.zitipekko.config.section.HealthChecksSection;
 import io.zitipekko.config.section.IdentitySection;
 import io.zitipekko.config.section.LinkSection;
+import io.zitipekko.config.section.MaxStaleness;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.config.section.TunnelSection;
 import io.zitipekko.config.section.WebSection;
@@ -163,7 +164,8 @@ public final class RouterConfigReader {
                 ctrl.duration("defaultRequestTimeout").orElse(Duration.ofSeconds(5)),
                 ctrl.duration("startupTimeout").orElse(Duration.ZERO),
                 basics.proxy(),
-                ctrl.text("bind").map(LocalInterface::new));
+                ctrl.text("bind").map(LocalInterface::new),
+                MaxStaleness.read(root));
         Supplier<Identity> reloading = ReloadingIdentity.start(config, clock);
         Optional<RouterSettings.Edge> edge = edge(identity, reloading, basics.endpointsFile(), clock);
         RouterSettings settings = new RouterSettings(

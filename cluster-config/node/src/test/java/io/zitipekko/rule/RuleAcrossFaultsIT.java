@@ -3,15 +3,23 @@ package io.zitipekko.rule;
 import static io.zitipekko.rule.RuleScene.CIRCUIT;
 import static io.zitipekko.rule.RuleScene.assertShutOut;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.overlay.MiniOverlay;
 import io.zitipekko.overlay.Relay;
 import io.zitipekko.overlay.SdkByHand;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.identity.Identity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,12 +35,13 @@ final class RuleAcrossFaultsIT {
     private static final int DISABLED_ROUTER = 2;
     private static final int DELETED_ROUTER = 3;
     private static final int DISABLED_WHILE_AWAY = 4;
+    private static final int LIMITED = 5;
 
     private static MiniOverlay overlay;
 
     @BeforeAll
     static void start() {
-        overlay = MiniOverlay.wired(5);
+        overlay = MiniOverlay.wired(6);
     }
 
     /** An earlier test may have cut them off a moment ago. */
@@ -140,6 +149,89 @@ final class RuleAcrossFaultsIT {
 
             dials.client.awaitChannelClosed();
             stays.client.assertEchoes(CIRCUIT, "still here");
+        }
+    }
+
+    private static JsonNode revoke(String identity) {
+        return overlay.management().create("identities/" + identity + "/revoke", new ObjectMapper().createObjectNode());
+    }
+
+    private static void awaitAllRouters() {
+        await().atMost(MiniOverlay.PATIENCE).until(() -> {
+            var controller = overlay.network().controller().context();
+            return controller.model().view().all(EdgeRouters.TYPE).stream()
+                    .allMatch(router -> !router.trusted()
+                            || controller.fabric().router(router.id()).isPresent());
+        });
+    }
+
+    @Test
+    void aReceiptComesOnlyAfterTheRoutersHaveClosedTheConnections() {
+        awaitAllRouters();
+        try (RuleScene stays = RuleScene.byToken(overlay);
+                RuleScene legacy = RuleScene.open(overlay);
+                RuleScene token = RuleScene.byToken(overlay)) {
+            for (RuleScene scene : List.of(legacy, token)) {
+                boolean host = scene == token;
+                String identity = host ? scene.hostId() : scene.clientId();
+
+                JsonNode receipt = revoke(identity);
+
+                for (int router : List.of(MiniOverlay.CLIENT_ROUTER, MiniOverlay.HOST_ROUTER)) {
+                    var running = overlay.network().router(router).running();
+                    assertThat(running.edge().orElseThrow().channels(new IdentityId(identity)))
+                            .isEmpty();
+                    assertThat(running.forwarder().describe()).noneMatch(circuit -> circuit.contains(scene.circuitId));
+                }
+                assertThat(receipt.path("complete").asBoolean())
+                        .as(receipt.toString())
+                        .isTrue();
+                assertThat(receipt.path("connections").toString())
+                        .isEqualTo(
+                                "[{'circuit':'%s','service':'%s','hosted':%s,'peer':'%s','router':'%s','closed':true}]"
+                                        .formatted(
+                                                scene.circuitId,
+                                                scene.name,
+                                                host,
+                                                scene.name + (host ? "-client" : "-host"),
+                                                host ? "router-b" : "router-a")
+                                        .replace('\'', '"'));
+            }
+            stays.client.assertEchoes(CIRCUIT, "still here");
+        }
+    }
+
+    @Test
+    void aRouterWithMaxStalenessStopsServingWithoutAQuorumAndRecovers() throws IOException {
+        overlay.network().stopRouter(LIMITED);
+        Files.writeString(
+                overlay.network().home().routerFile(LIMITED), "\nmaxStaleness: 30s\n", StandardOpenOption.APPEND);
+        var limited = overlay.network().startRouter(LIMITED).running();
+        await().atMost(MiniOverlay.PATIENCE)
+                .until(() -> limited.lease().refusal().isEmpty());
+        try (RuleScene unlimited = RuleScene.open(overlay);
+                RuleScene scene = RuleScene.open(overlay, LIMITED, LIMITED)) {
+            cutOff();
+            try {
+                await().atMost(MiniOverlay.PATIENCE)
+                        .until(() -> limited.connections().connected().isEmpty());
+                JsonNode receipt = revoke(scene.hostId());
+                assertThat(receipt.path("complete").asBoolean()).isFalse();
+                assertThat(receipt.at("/connections/0/closed").asBoolean(true)).isFalse();
+
+                overlay.clock().advance(Duration.ofSeconds(30));
+
+                assertThatThrownBy(() -> scene.client.open(scene.client.apiToken(), scene.client.identity()))
+                        .hasStackTraceContaining("is stale");
+                scene.client.awaitChannelClosed();
+                unlimited.client.assertEchoes(CIRCUIT, "without a controller");
+            } finally {
+                overlay.controllerWire().heal(Relay.CONTROL);
+            }
+            await().atMost(MiniOverlay.PATIENCE)
+                    .until(() -> limited.lease().refusal().isEmpty());
+            assertThat(limited.forwarder().circuitCount()).isZero();
+            assertAdmitted(scene.client, scene.client.identity());
         }
     }
 

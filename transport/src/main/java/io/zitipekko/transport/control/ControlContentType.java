@@ -87,5 +87,11 @@ public final class ControlContentType {
     /** Our own message, see {@link DevicePosture}. Only our routers get it. */
     public static final int DEVICE_POSTURE = 50_104;
 
+    /** Our own message: a router with {@code maxStaleness} asks which index has all committed changes. */
+    public static final int QUORUM_INDEX = 50_105;
+
+    /** Our own message: a controller asks a router to confirm that an identity has lost its connections. */
+    public static final int CONFIRM_REVOCATION = 50_106;
+
     private ControlContentType() {}
 }

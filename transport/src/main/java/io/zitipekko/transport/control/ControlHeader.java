@@ -85,6 +85,10 @@ public final class ControlHeader {
     public static final int DEVICE_IDENTITY = 50_006;
     /** 20413: bool, whether the controllers have this cost and precedence already. OpenZiti does not know it. */
     public static final int TERMINATOR_REPEATED = 50_007;
+    /** 50105: bool, whether the router refuses connections because of {@code maxStaleness}. */
+    public static final int ROUTER_STALE = 50_008;
+    /** 50106: string, the id of an identity. */
+    public static final int REVOKED_IDENTITY = 50_009;
     /** 1001: string. */
     public static final int CIRCUIT_ADDRESS = 1100;
     /** 1022: uint32, mandatory. */

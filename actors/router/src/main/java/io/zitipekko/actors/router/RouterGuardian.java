@@ -2,6 +2,7 @@ package io.zitipekko.actors.router;
 
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.fleet.FleetTls;
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.circuit.CircuitEnds;
@@ -39,6 +40,8 @@ import io.zitipekko.actors.router.link.LinkTable;
 import io.zitipekko.actors.router.link.RouterVerifier;
 import io.zitipekko.actors.router.metrics.MetricsReports;
 import io.zitipekko.actors.router.metrics.RouterMetrics;
+import io.zitipekko.actors.router.revocation.LeaseRenewal;
+import io.zitipekko.actors.router.revocation.RevocationConfirmer;
 import io.zitipekko.actors.router.tunnel.TunnelParts;
 import io.zitipekko.actors.router.tunnel.Tunneler;
 import io.zitipekko.transport.address.AddressText;
@@ -137,6 +140,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
      * @param edge its side for SDKs, if it has one
      * @param restart completes when an operator has ordered the router to start again. Its owner then starts it anew
      * @param metrics its measurements
+     * @param lease its right to admit and keep connections
      */
     public record Running(
             Map<TransportAddress, SharedTlsListener> listeners,
@@ -146,7 +150,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
             Forwarder forwarder,
             Optional<EdgeSide> edge,
             CompletionStage<Done> restart,
-            RouterMetrics metrics) {}
+            RouterMetrics metrics,
+            QuorumLease lease) {}
 
     private final TimerScheduler<Command> timers;
     private final Start start;
@@ -163,6 +168,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
     private final RouterMetrics metrics;
     private final MetricsReports reports;
     private final Tracer tracer;
+    private final QuorumLease lease;
     private final ActorRef<LinkRegistry.Command> linkRegistry;
     private final Optional<EdgeSide> edge;
     private final Optional<Tunneler> tunneler;
@@ -184,6 +190,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
         var system = context.getSystem();
         Scheduler scheduler = (delay, task) -> system.scheduler().scheduleOnce(delay, task, system.executionContext());
         model = new StreamedDataModel(settings.id());
+        lease = new QuorumLease(
+                "router " + settings.id(), settings.controllers().maxStaleness(), System::nanoTime, start.clock());
         circuitTime = CircuitTimer.thread("circuit-time-" + settings.id());
         // Do not stop this timer with the actor. The channels end later, and their closing circuits still use it.
         system.getWhenTerminated().whenComplete((done, failure) -> circuitTime.shutdownNow());
@@ -231,7 +239,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 refusals,
                                 system.dispatchers().lookup(DispatcherSelector.defaultDispatcher()),
                                 start.clock(),
-                                tracer)));
+                                tracer,
+                                lease)));
         edge.ifPresent(side -> side.totals().forEach(metrics::meter));
         edge.ifPresent(side -> metrics.count(TlsCounts.Kind.EDGE, side::tls));
         metrics.count(TlsCounts.Kind.CONTROL, connections::tls);
@@ -281,7 +290,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
     private void connectMessages(
             ActorContext<Command> context, ApiSessionTable apiSessions, List<EgressDialer> dialers) {
         RouteHandler routes =
-                new RouteHandler(forwarder, dialers, settings.forwarder().maxDials(), start.clock(), tracer);
+                new RouteHandler(forwarder, dialers, settings.forwarder().maxDials(), start.clock(), tracer, lease);
         TerminatorValidation terminators = new TerminatorValidation(dialers);
         messages.on(ControlContentType.ROUTE, (from, m) -> routes.route(from.controller(), m)
                         .thenAccept(
@@ -315,8 +324,11 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                     "data-model");
             DataModelSubscription.connect(subscription, connections, messages);
             new DataModelValidation(model, context.getSystem().executionContext()).connect(messages);
+            guardRevocations(
+                    context, Optional.of(model), ahead -> subscription.tell(new DataModelSubscription.Follow(ahead)));
         } else {
             DataModelValidation.withoutModel(messages);
+            guardRevocations(context, Optional.empty(), ahead -> {});
         }
         ActorRef<CertificateRenewal.Command> certificates = context.spawn(
                 Behaviors.supervise(CertificateRenewal.create(
@@ -331,6 +343,21 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                     certificates.tell(new CertificateRenewal.RenewNow(renewed));
                     return renewed;
                 });
+    }
+
+    private void guardRevocations(
+            ActorContext<Command> context, Optional<StreamedDataModel> followed, Consumer<Set<ControllerId>> follow) {
+        new RevocationConfirmer(followed, edge, forwarder, follow, context.getExecutionContext()).connect(messages);
+        if (lease.isLimited()) {
+            ActorRef<LeaseRenewal.Command> renewal = context.spawn(
+                    LeaseRenewal.create(new LeaseRenewal.Parts(lease, connections, followed, follow, reason -> {
+                        edge.ifPresent(side -> side.channels().forEach(channel -> channel.close(reason)));
+                        forwarder.abort(tags -> true);
+                    })),
+                    "lease");
+            connections.onChange(controller -> renewal.tell(new LeaseRenewal.Connected(controller)));
+            model.onChange(change -> renewal.tell(new LeaseRenewal.ModelChanged()));
+        }
     }
 
     /** The edge side exists soon after the measurements. */
@@ -439,7 +466,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
         for (TransportAddress a : listenAddresses()) {
             byAddress.put(a, listeners.get(i++));
         }
-        started.complete(new Running(byAddress, connections, model, links, forwarder, edge, restart, metrics));
+        started.complete(new Running(byAddress, connections, model, links, forwarder, edge, restart, metrics, lease));
         return this;
     }
 

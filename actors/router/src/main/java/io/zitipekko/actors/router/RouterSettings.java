@@ -132,6 +132,7 @@ public record RouterSettings(
      *     never
      * @param proxy the way to controllers and other routers; empty for direct connections
      * @param from the interface for control channels; empty if the operating system chooses
+     * @param maxStaleness how long the router may decide without confirmation from a quorum; empty for no limit
      */
     public record Controllers(
             List<TransportAddress> endpoints,
@@ -140,19 +141,28 @@ public record RouterSettings(
             Duration requestTimeout,
             Duration startupTimeout,
             Optional<HttpProxy> proxy,
-            Optional<LocalInterface> from) {
+            Optional<LocalInterface> from,
+            Optional<Duration> maxStaleness) {
         public Controllers {
             endpoints = List.copyOf(endpoints);
         }
 
-        /** Without a proxy, from any interface. */
+        /** Without a proxy, from any interface, and without a limit on staleness. */
         public Controllers(
                 List<TransportAddress> endpoints,
                 Path endpointsFile,
                 ChannelOptions options,
                 Duration requestTimeout,
                 Duration startupTimeout) {
-            this(endpoints, endpointsFile, options, requestTimeout, startupTimeout, Optional.empty(), Optional.empty());
+            this(
+                    endpoints,
+                    endpointsFile,
+                    options,
+                    requestTimeout,
+                    startupTimeout,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
         }
     }
 

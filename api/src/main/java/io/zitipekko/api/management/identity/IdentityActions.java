@@ -3,6 +3,7 @@ package io.zitipekko.api.management.identity;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.status.RevocationReceipt;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -49,6 +51,9 @@ public final class IdentityActions {
 
     private static final long LONGEST_MINUTES = Duration.ofDays(36_500).toMinutes();
 
+    /** Leaves time for the commit within the limit of a request. */
+    private static final Duration CONFIRMED_WITHIN = Duration.ofSeconds(5);
+
     private final ManagementContext context;
 
     public IdentityActions(ManagementContext context) {
@@ -57,6 +62,8 @@ public final class IdentityActions {
 
     public void addTo(ApiRoutes.Builder routes) {
         routes.post(IDENTITY + "disable", UPDATE, this::disable)
+                // The receipt names services, routers and other identities.
+                .post(IDENTITY + "revoke", Access.ADMIN, this::revoke)
                 .post(IDENTITY + "enable", UPDATE, this::enable)
                 .get(
                         IDENTITY + "policy-advice/{serviceId}",
@@ -75,6 +82,37 @@ public final class IdentityActions {
         return context.writes()
                 .derived(request.author(), view -> disabling(view, request, until))
                 .thenApply(commit -> ApiResponse.empty());
+    }
+
+    /** Writes the change even if the identity is disabled already. Otherwise a controller without a quorum would give a receipt. */
+    private CompletionStage<ApiResponse> revoke(RequestContext request) {
+        Identity identity = administered(request);
+        return context.fabric()
+                .revoke(
+                        identity.id(),
+                        () -> context.writes().derived(request.author(), view -> disabling(view, request, null)),
+                        CONFIRMED_WITHIN)
+                .thenApply(receipt -> {
+                    ObjectNode out = Json.object()
+                            .put("identityId", identity.id().value())
+                            .put("identity", identity.name())
+                            .put("index", receipt.index())
+                            .put("complete", receipt.complete());
+                    out.set("connections", Json.tree(receipt.connections()));
+                    out.set("routers", json(receipt.routers()));
+                    out.set("controllers", json(receipt.controllers()));
+                    return ApiResponse.ok(out);
+                });
+    }
+
+    private static ArrayNode json(List<RevocationReceipt.Node> nodes) {
+        ArrayNode out = Json.array();
+        nodes.forEach(node -> out.addObject()
+                .put("id", node.id())
+                .put("name", node.name())
+                .put("state", node.state().name().toLowerCase(Locale.ROOT))
+                .put("reason", node.reason()));
+        return out;
     }
 
     /**

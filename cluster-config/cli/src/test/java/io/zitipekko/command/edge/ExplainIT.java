@@ -182,6 +182,31 @@ final class ExplainIT {
     }
 
     @Test
+    void revokePrintsAReceiptAndFailsWhileARouterIsOffline() {
+        assertDialWorks();
+        ZitiContext ziti = await(ZitiContext.connect(system, alice));
+        await(Source.<ByteString>never()
+                .viaMat(ziti.outgoingConnection("db"), Keep.right())
+                .to(Sink.ignore())
+                .run(system));
+
+        Said first = say("revoke", ALICE);
+        ziti.close();
+        network.stopRouter(0);
+        Said again = say("revoke", ALICE);
+        network.startRouter(0);
+
+        cure("login", "is disabled");
+        assertThat(first.code()).as(first.text()).isZero();
+        assertThat(first.text())
+                .contains("Routers: 2 of 2 confirmed", "Controllers: 1 of 1 confirmed")
+                .containsPattern("db\\W+client\\W+db1\\W+router-a\\W+closed");
+        assertThat(again.code()).isOne();
+        assertThat(again.text()).contains("Routers: 1 of 2 confirmed", "router-a: UNCONFIRMED");
+        assertThat(CommandLines.refusal("revoke", "Default Admin")).contains("cannot be disabled");
+    }
+
+    @Test
     void anAuthPolicyWithoutCertificates() {
         run("edge", "create", "auth-policy", "passwords", "--primary-updb-allowed");
         run("edge", "update", "identity", ALICE, "-P", "passwords");

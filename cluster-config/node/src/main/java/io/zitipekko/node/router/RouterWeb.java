@@ -59,6 +59,7 @@ final class RouterWeb {
         this.clock = clock;
         this.checks = new HealthChecks()
                 .add("controllerPing", this::controllerFault)
+                .add("quorum", running.lease()::isLimited, running.lease()::refusal, NullNode::getInstance)
                 .add("link.health", () -> true, this::linkFault, this::links)
                 .add(
                         "dataModel",
@@ -66,6 +67,7 @@ final class RouterWeb {
                         () -> running.model().missing(),
                         NullNode::getInstance);
         this.meters = new NodeMeters(settings.id().value())
+                .lease(running.lease())
                 .gauge("ziti.router.controllers", "Connected controllers", () -> running.connections()
                         .connected()
                         .size())

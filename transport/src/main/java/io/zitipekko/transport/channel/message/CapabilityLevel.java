@@ -16,7 +16,10 @@ public enum CapabilityLevel {
     /** Release 0.2.0 tells its number. A controller confirms each part of another's state, and relays requests to routers. */
     NUMBERED(2),
 
-    /** A controller reads compressed change sets, knows enrollment keys, and reports which ephemeral identities are present. */
+    /**
+     * A controller reads compressed change sets, knows enrollment keys, and reports which ephemeral identities are present.
+     * Controllers and routers confirm revocations, and controllers renew the leases of routers.
+     */
     EXTENDED(3);
 
     /** The level of this build. */

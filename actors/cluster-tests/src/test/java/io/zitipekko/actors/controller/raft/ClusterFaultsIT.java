@@ -139,6 +139,35 @@ class ClusterFaultsIT {
         }
     }
 
+    private boolean isCurrent(String node) {
+        return controllers
+                .model(node)
+                .cluster()
+                .confirmCurrent()
+                .toCompletableFuture()
+                .join();
+    }
+
+    /** The second question comes while the old leader still believes that it leads. */
+    @Test
+    void onlyMembersWithAQuorumAndAllItsChangesAreConfirmedAsCurrent() {
+        String old = leaderAmong(controllers.nodes());
+        writeAll(old, 1);
+        Awaitility.await().atMost(PATIENCE).until(() -> isCurrent(old));
+
+        network.cut(old);
+
+        assertThat(isCurrent(old)).isFalse();
+        String next = leaderAmong(without(old));
+        writeAll(next, 50);
+        long committed = controllers.model(next).view().index();
+        network.heal(old);
+        for (String node : List.of(old, without(old, next).get(0))) {
+            Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> isCurrent(node));
+            assertThat(controllers.model(node).view().index()).isGreaterThanOrEqualTo(committed);
+        }
+    }
+
     /** The old leader has entries that nobody else has, and hears of the new one before it is asked for them. */
     @Test
     void aShortCutDuringAnElectionLosesNoAcknowledgedChange() {

@@ -24,6 +24,14 @@ public interface ControllerCluster {
     /** Whether this controller leads and has applied all entries of earlier leaders. */
     boolean leads();
 
+    /**
+     * Asks a quorum whether this controller has applied every change that was committed before this call. Waits a few seconds
+     * for missing ones. Never fails.
+     */
+    default CompletionStage<Boolean> confirmCurrent() {
+        return CompletableFuture.completedFuture(leader().isPresent());
+    }
+
     /** All members of the log, this one included, in the order of their ids. */
     List<ClusterMember> members();
 

@@ -135,7 +135,7 @@ public final class Diagnosis {
     public Health health(int limit) {
         ModelView view = model.view();
         return new Health(
-                Health.controllers(cluster, limit),
+                Health.controllers(cluster, fabric.lease(), limit),
                 Health.routers(view, fabric, limit),
                 Health.services(view, fabric, limit),
                 certificates.look(view, clock.instant(), limit));

@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
@@ -53,15 +54,21 @@ public record Health(Section controllers, Section routers, Section services, Sec
     /** Followers lag for a moment after each change. */
     private static final Duration LONGEST_LAG = Duration.ofSeconds(10);
 
+    private static final String STALE =
+            "is stale, so it refuses connections: no quorum has confirmed its state (maxStaleness)";
+
     public boolean healthy() {
         return Stream.of(controllers, routers, services, certificates).allMatch(section -> section.unhealthy() == 0);
     }
 
-    static Section controllers(ControllerCluster cluster, int limit) {
-        return Section.of(cluster.members(), ClusterMember::id, member -> problem(cluster, member), limit);
+    static Section controllers(ControllerCluster cluster, QuorumLease lease, int limit) {
+        return Section.of(cluster.members(), ClusterMember::id, member -> problem(cluster, lease, member), limit);
     }
 
-    private static String problem(ControllerCluster cluster, ClusterMember member) {
+    private static String problem(ControllerCluster cluster, QuorumLease lease, ClusterMember member) {
+        if (member.id().equals(cluster.self()) && lease.refusal().isPresent()) {
+            return STALE;
+        }
         if (member.id().equals(cluster.self()) && cluster.leader().isEmpty()) {
             return "has no Raft leader, so it accepts no changes";
         }
@@ -97,7 +104,12 @@ public record Health(Section controllers, Section routers, Section services, Sec
                         .map(status -> switch (status.syncStatus()) {
                             case RESYNC_WAIT, HELLO_TIMEOUT, ERROR ->
                                 "is not in sync: " + status.syncStatus().json();
-                            default -> several && !linked.contains(router.id()) ? "has no link to another router" : "";
+                            default ->
+                                fabric.isStale(router.id())
+                                        ? STALE
+                                        : several && !linked.contains(router.id())
+                                                ? "has no link to another router"
+                                                : "";
                         })
                         .orElse(router.trusted() ? "is offline" : "is not enrolled"),
                 limit);

@@ -2,11 +2,13 @@ package io.zitipekko.actors.controller.fabric;
 
 import io.zitipekko.actors.controller.cluster.ClusterEventPublisher;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.cluster.QuorumRounds;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.apisession.DevicePosturePublisher;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
+import io.zitipekko.actors.controller.fabric.circuit.QuorumGuard;
 import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
 import io.zitipekko.actors.controller.fabric.circuit.dial.DialCounts;
 import io.zitipekko.actors.controller.fabric.control.ControlAcceptor;
@@ -22,6 +24,7 @@ import io.zitipekko.actors.controller.fabric.control.request.FleetRequests;
 import io.zitipekko.actors.controller.fabric.control.request.HostedTerminators;
 import io.zitipekko.actors.controller.fabric.control.request.LinkReports;
 import io.zitipekko.actors.controller.fabric.control.request.MetricsEvents;
+import io.zitipekko.actors.controller.fabric.control.request.QuorumRequests;
 import io.zitipekko.actors.controller.fabric.control.request.RenewalRequests;
 import io.zitipekko.actors.controller.fabric.control.request.RouterRequests;
 import io.zitipekko.actors.controller.fabric.datamodel.DataModelPublisher;
@@ -33,6 +36,7 @@ import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.transport.trace.Tracer;
 import java.time.InstantSource;
@@ -79,7 +83,9 @@ public record Fabric(
             InstantSource clock,
             LongSupplier nanos) {
         ActorSystem<?> system = context.getSystem();
-        FabricState state = new FabricState(settings, model, cluster, events, clock, Tracer.ofNode(system));
+        QuorumLease lease = new QuorumLease("controller " + cluster.self(), settings.maxStaleness(), nanos, clock);
+        QuorumRounds quorum = new QuorumRounds(cluster);
+        FabricState state = new FabricState(settings, model, cluster, events, clock, Tracer.ofNode(system), lease);
         CircuitRelay relay = new CircuitRelay(state);
         RouterRelay routerRelay = new RouterRelay(state);
         Invitation invitation = new Invitation();
@@ -107,10 +113,14 @@ public record Fabric(
                                 new HostedTerminators(state, sessions.dialAuthorizer(), self),
                                 new EdgeReports(state, sessions.apiSessions(), parts),
                                 new RenewalRequests(state, sessions.routerRenewals()),
+                                new QuorumRequests(model, quorum),
                                 new FleetRequests(invitation)),
                         parts),
                 "routers");
         context.spawn(FabricSharing.create(state, routers, parts), "sharing");
+        if (lease.isLimited()) {
+            context.spawn(QuorumGuard.create(state, quorum), "quorum-guard");
+        }
         DialCounts dials = new DialCounts(events, clock.instant());
         system.scheduler()
                 .scheduleAtFixedRate(

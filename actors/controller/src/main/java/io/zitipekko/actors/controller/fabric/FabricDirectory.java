@@ -7,9 +7,11 @@ import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.LostCircuit;
+import io.zitipekko.actors.controller.status.RevocationReceipt;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,6 +141,25 @@ public interface FabricDirectory {
 
     /** The identities with a connection to the router, as the router has reported. */
     Set<IdentityId> connectedIdentities(RouterId router);
+
+    /** This controller's right to admit and keep circuits. */
+    default QuorumLease lease() {
+        return QuorumLease.UNLIMITED;
+    }
+
+    /** Whether a router has told this controller that it refuses connections because of its {@code maxStaleness}. */
+    default boolean isStale(RouterId router) {
+        return false;
+    }
+
+    /**
+     * Disables an identity, and collects the confirmations of all routers and controllers. Fails only if {@code disable} does.
+     *
+     * @param disable commits the change
+     * @param timeout how long nodes may take after the commit
+     */
+    CompletionStage<RevocationReceipt> revoke(
+            IdentityId identity, Supplier<CompletionStage<Void>> disable, Duration timeout);
 
     /** The traces of the control channels. */
     ControlTaps taps();

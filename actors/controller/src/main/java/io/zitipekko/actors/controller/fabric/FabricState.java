@@ -22,6 +22,7 @@ import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
 import io.zitipekko.actors.controller.fabric.terminator.TerminatorDirectory;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.trace.Tracer;
 import java.time.InstantSource;
@@ -49,6 +50,7 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
     private final Unroutes unroutes;
 
     private final Tracer tracer;
+    private final QuorumLease lease;
 
     FabricState(
             ControllerSettings settings,
@@ -56,7 +58,9 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
             ControllerCluster cluster,
             EventBus events,
             InstantSource clock,
-            Tracer tracer) {
+            Tracer tracer,
+            QuorumLease lease) {
+        this.lease = lease;
         this.settings = settings;
         this.model = model;
         this.cluster = cluster;
@@ -89,6 +93,11 @@ final class FabricState implements LinkContext, CircuitContext, ControlContext, 
     @Override
     public EventBus events() {
         return events;
+    }
+
+    @Override
+    public QuorumLease lease() {
+        return lease;
     }
 
     @Override

@@ -12,15 +12,18 @@ import io.zitipekko.actors.controller.fabric.datamodel.ExpectedDataModel;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
+import io.zitipekko.actors.controller.fabric.receipt.Receipts;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.LostCircuit;
+import io.zitipekko.actors.controller.status.RevocationReceipt;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
@@ -51,6 +54,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -70,6 +74,7 @@ final class LiveFabricDirectory implements FabricDirectory {
     private final ActorRef<Links.Command> links;
     private final ExpectedDataModel dataModel;
     private final ControlTaps taps;
+    private final Receipts receipts;
 
     LiveFabricDirectory(
             ActorSystem<?> system,
@@ -87,6 +92,7 @@ final class LiveFabricDirectory implements FabricDirectory {
         this.links = links;
         this.dataModel = dataModel;
         this.taps = new ControlTaps(state.settings().nodeId(), state.routers(), state.clock());
+        this.receipts = new Receipts(state.model(), state.cluster(), this);
     }
 
     FabricState state() {
@@ -291,6 +297,25 @@ final class LiveFabricDirectory implements FabricDirectory {
     @Override
     public Set<IdentityId> connectedIdentities(RouterId router) {
         return connections.snapshots().onlineAt(router);
+    }
+
+    @Override
+    public QuorumLease lease() {
+        return state.lease();
+    }
+
+    @Override
+    public boolean isStale(RouterId router) {
+        return state.routers()
+                .get(router)
+                .filter(here -> here.lease() == ConnectedRouter.Lease.EXPIRED)
+                .isPresent();
+    }
+
+    @Override
+    public CompletionStage<RevocationReceipt> revoke(
+            IdentityId identity, Supplier<CompletionStage<Void>> disable, Duration timeout) {
+        return receipts.revoke(identity, disable, timeout, system.executionContext());
     }
 
     @Override

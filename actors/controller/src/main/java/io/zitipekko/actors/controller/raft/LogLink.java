@@ -102,6 +102,12 @@ final class LogLink implements ReplicatedLog, ReplicatedLog.Listener {
     }
 
     @Override
+    public CompletionStage<Boolean> confirmCurrent() {
+        ReplicatedLog started = log;
+        return started == null ? CompletableFuture.completedFuture(false) : started.confirmCurrent();
+    }
+
+    @Override
     public void close() {
         ReplicatedLog started = log;
         if (started != null) {

@@ -33,6 +33,11 @@ public interface ReplicatedLog extends AutoCloseable {
      */
     CompletionStage<Boolean> caughtUp();
 
+    /** Like {@link #caughtUp}, and a majority has also shown that the leader was not deposed before this call. */
+    default CompletionStage<Boolean> confirmCurrent() {
+        return caughtUp();
+    }
+
     /** The members, according to the newest configuration that this member knows. Empty before it has joined. */
     List<RaftSettings.Member> members();
 

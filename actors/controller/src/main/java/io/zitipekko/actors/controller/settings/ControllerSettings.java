@@ -32,6 +32,7 @@ import java.util.function.Supplier;
  * @param keyFetch addresses from which the keys of external signers may be fetched
  * @param tokens how long the tokens of OIDC log-ins are good
  * @param fleet the controller's part in the cluster of a router fleet; empty if it has none
+ * @param maxStaleness how long it may decide without confirmation from a quorum; empty for no limit
  */
 @RecordBuilder
 public record ControllerSettings(
@@ -49,7 +50,8 @@ public record ControllerSettings(
         String totpIssuer,
         KeyFetchSettings keyFetch,
         TokenDurations tokens,
-        Optional<FleetSettings> fleet)
+        Optional<FleetSettings> fleet,
+        Optional<Duration> maxStaleness)
         implements ControllerSettingsBuilder.With {
     public static final Duration DEFAULT_API_SESSION_TIMEOUT = Duration.ofMinutes(30);
     public static final String DEFAULT_TOTP_ISSUER = "openziti.io";
@@ -83,6 +85,7 @@ public record ControllerSettings(
                 DEFAULT_TOTP_ISSUER,
                 KeyFetchSettings.DEFAULT,
                 TokenDurations.DEFAULT,
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -149,6 +149,15 @@ final class TestFabric implements AutoCloseable {
     }
 
     TestFabric(NetworkTuning tuning, InMemoryModel model, CertificateAuthority authority, ControllerCluster cluster) {
+        this(tuning, model, authority, cluster, Optional.empty());
+    }
+
+    TestFabric(
+            NetworkTuning tuning,
+            InMemoryModel model,
+            CertificateAuthority authority,
+            ControllerCluster cluster,
+            Optional<Duration> maxStaleness) {
         this.model = model;
         this.member = new MemberModel(model);
         this.authority = authority;
@@ -174,7 +183,8 @@ final class TestFabric implements AutoCloseable {
                         new ControllerSettings.EdgeApi("127.0.0.1:1280", Map.of()),
                         new ControllerSettings.Trust(authority, List.of(authority.certificate()), List.of()),
                         new VersionInfo("v2.1.0", "rev", "date", "linux", "amd64"))
-                .withNetwork(tuning);
+                .withNetwork(tuning)
+                .withMaxStaleness(maxStaleness);
         SignedTokens signed = new SignedTokens(() -> signing, TrustedKeys.only(() -> signing), clock);
         NetworkCa network = new NetworkCa("test", List.of(authority.certificate()), authority, List.of());
         identities = LiveIdentities.start(

@@ -2,6 +2,7 @@ package io.zitipekko.actors.router.dial;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.forwarder.Forward;
 import io.zitipekko.actors.router.forwarder.Forwarder;
@@ -56,17 +57,28 @@ public final class RouteHandler {
 
     private final Clock clock;
     private final Tracer tracer;
+    private final QuorumLease lease;
 
     /**
      * @param maxDials limit on concurrent dials of one service's terminators; all services together have twice as many.
      *     A further route is refused at once, so that its controller need not wait for a time-out
      */
     public RouteHandler(Forwarder forwarder, List<EgressDialer> dialers, int maxDials, Clock clock) {
-        this(forwarder, dialers, maxDials, clock, Tracer.OFF);
+        this(forwarder, dialers, maxDials, clock, Tracer.OFF, QuorumLease.UNLIMITED);
     }
 
-    /** @param tracer records the dials of terminators */
-    public RouteHandler(Forwarder forwarder, List<EgressDialer> dialers, int maxDials, Clock clock, Tracer tracer) {
+    /**
+     * @param tracer records the dials of terminators
+     * @param lease no circuit is routed while it is expired
+     */
+    public RouteHandler(
+            Forwarder forwarder,
+            List<EgressDialer> dialers,
+            int maxDials,
+            Clock clock,
+            Tracer tracer,
+            QuorumLease lease) {
+        this.lease = lease;
         this.tracer = tracer;
         this.forwarder = forwarder;
         dialers.forEach(dialer -> this.dialers.put(dialer.binding(), dialer));
@@ -150,6 +162,11 @@ public final class RouteHandler {
     }
 
     private CompletionStage<PeerData> dialFirst(ControllerId controller, CircuitId circuit, Route route) {
+        Optional<String> stale = lease.refusal();
+        if (stale.isPresent()) {
+            // With this code the controller's next attempt prefers a host at another router.
+            return refused(RouteErrorCode.RESOURCES_NOT_AVAILABLE, stale.get());
+        }
         if (!route.hasEgress()) {
             return CompletableFuture.completedFuture(PeerData.EMPTY);
         }

@@ -66,6 +66,12 @@ final class EdgeAcceptor implements ChannelAcceptor {
         if (leaf.isEmpty()) {
             refused(peer, "unauthenticated client", "no client certificate");
         }
+        Optional<String> stale =
+                leaf.flatMap(present -> services.parts().lease().refusal());
+        if (stale.isPresent()) {
+            services.registry().countRefused();
+            return CompletableFuture.completedFuture(new HelloAnswer.Reject(stale.get()));
+        }
         HelloAnswer answer = leaf.isEmpty()
                 ? new HelloAnswer.Drop("no client certificate")
                 : new HelloAnswer.Accept(proven(hello, leaf.get()), resultHeaders);

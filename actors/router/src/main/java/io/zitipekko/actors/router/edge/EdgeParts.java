@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.edge;
 
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.actors.router.RefusalReporter;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
  * @param refusals the audit of refusals
  * @param executor runs work that does not belong on the threads of channels or of the data plane
  * @param tracer records the dials of SDKs
+ * @param lease the router's right to admit SDKs
  */
 public record EdgeParts(
         RouterId router,
@@ -36,4 +38,5 @@ public record EdgeParts(
         RefusalReporter refusals,
         Executor executor,
         Clock clock,
-        Tracer tracer) {}
+        Tracer tracer,
+        QuorumLease lease) {}

@@ -233,6 +233,11 @@ public final class EdgeSide implements AutoCloseable {
         return services.registry().all();
     }
 
+    /** The channels of one identity. */
+    public Collection<EdgeConnection> channels(IdentityId identity) {
+        return services.registry().of(identity);
+    }
+
     /** Numbers of channels and of refused requests since the start, by the names of their measurements. */
     public Map<String, LongSupplier> totals() {
         Map<String, LongSupplier> totals = new HashMap<>(services.registry().totals());

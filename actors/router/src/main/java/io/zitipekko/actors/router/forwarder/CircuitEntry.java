@@ -102,6 +102,11 @@ final class CircuitEntry {
         return tags;
     }
 
+    /** Whether the initiator's end is at this router. */
+    boolean startsHere() {
+        return ways.values().stream().anyMatch(way -> way.kind == Forward.Kind.START);
+    }
+
     boolean isClosing() {
         return closing;
     }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,6 +209,18 @@ public final class Forwarder {
             remove(circuit);
         } else {
             circuit.markClosing();
+        }
+    }
+
+    /** Removes the circuits with such tags at once. Their owners learn of those that end here, and close the other end. */
+    public void abort(Predicate<Map<String, String>> tagged) {
+        for (CircuitEntry circuit : circuits.values()) {
+            if (tagged.test(circuit.tags())) {
+                if (!circuit.isClosing() && !localEnds(circuit).isEmpty()) {
+                    faults.ended(circuit.id, circuit.owner(), circuit.startsHere());
+                }
+                remove(circuit);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router.edge;
 
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
@@ -119,7 +120,8 @@ final class TestRouter {
                 new io.zitipekko.actors.router.RefusalReporter(controllers, Clock.systemUTC()),
                 executor,
                 clock,
-                io.zitipekko.transport.trace.Tracer.OFF);
+                io.zitipekko.transport.trace.Tracer.OFF,
+                QuorumLease.UNLIMITED);
         CompletableFuture<EdgeSide> started = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
             started.complete(EdgeSide.start(context, parts));

@@ -7,6 +7,7 @@ import io.zitipekko.actors.controller.fabric.link.LinkTable;
 import io.zitipekko.actors.controller.fabric.path.Topology;
 import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
 import io.zitipekko.actors.controller.fabric.terminator.TerminatorView;
+import io.zitipekko.actors.model.QuorumLease;
 import io.zitipekko.transport.trace.Tracer;
 
 /** The state of the circuit actors. They own the circuits, the dial costs and the unroutes, and read the rest. */
@@ -31,4 +32,6 @@ public interface CircuitContext extends FabricContext {
     ControllerCluster cluster();
 
     Tracer tracer();
+
+    QuorumLease lease();
 }

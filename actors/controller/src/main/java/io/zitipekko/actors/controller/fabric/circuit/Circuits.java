@@ -8,10 +8,12 @@ import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.fabric.path.Topology;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.session.DialAuthorizer;
+import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.LostAccess;
@@ -200,6 +202,12 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     private Behavior<Command> dial(Dial dial) {
         RouterId router = dial.router().id();
         DialRequest request = new DialRequest(dial.router(), dial.request(), state.others());
+        Optional<String> stale = state.lease().refusal();
+        if (stale.isPresent()) {
+            request.refer(stale.get());
+            state.events().publish(dial.router().refusal(state.now(), PolicyType.DIAL, Parties.UNKNOWN, stale.get()));
+            return this;
+        }
         if (opening.isFull(router)) {
             request.refuse(
                     EdgeErrorCode.INTERNAL, RetryHint.TOO_BUSY, "router " + router + " has too many pending circuits");

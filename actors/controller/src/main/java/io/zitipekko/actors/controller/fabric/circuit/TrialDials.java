@@ -65,6 +65,11 @@ public final class TrialDials {
 
     /** Completes with nothing if the host has accepted. Never fails. */
     public CompletionStage<Optional<Failure>> attempt(CircuitDial dial, TerminatorSelection.Chosen chosen) {
+        Optional<String> stale = state.lease().refusal();
+        if (stale.isPresent()) {
+            return CompletableFuture.completedFuture(
+                    Optional.of(new Failure(chosen.path().ingress(), stale.get())));
+        }
         CircuitId id = new CircuitId(UUID.randomUUID().toString());
         PeerData sent = dial.clientData();
         if (dial.service().encryptionRequired()) {

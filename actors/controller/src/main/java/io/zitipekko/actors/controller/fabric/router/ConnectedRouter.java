@@ -34,11 +34,20 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectedRouter {
     private static final long READS_WITHIN_MILLIS = 250;
 
+    /** What a router has said about its own {@code maxStaleness}. */
+    public enum Lease {
+        /** Nothing, so it keeps its circuits without a limit. */
+        NONE,
+        VALID,
+        EXPIRED
+    }
+
     private final Channel channel;
 
     private final PeerIdentity peer;
     private volatile RouterStatus status;
     private volatile boolean dismissed;
+    private volatile Lease lease = Lease.NONE;
 
     /**
      * @param peer the verified identity of the first underlay
@@ -57,6 +66,14 @@ public final class ConnectedRouter {
 
     public RouterStatus status() {
         return status;
+    }
+
+    public Lease lease() {
+        return lease;
+    }
+
+    public void lease(Lease reported) {
+        lease = reported;
     }
 
     /** The identity that opened the channel. */

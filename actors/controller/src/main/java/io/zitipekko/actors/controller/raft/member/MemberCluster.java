@@ -117,6 +117,11 @@ public final class MemberCluster implements ControllerCluster, MemberStates, Aut
     }
 
     @Override
+    public CompletionStage<Boolean> confirmCurrent() {
+        return log.confirmCurrent();
+    }
+
+    @Override
     public List<ClusterMember> members() {
         String leader = log.leader().orElse("");
         return log.members().stream().map(member -> describe(member, leader)).toList();

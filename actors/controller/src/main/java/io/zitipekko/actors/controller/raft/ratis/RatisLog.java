@@ -50,6 +50,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.ExitUtils;
@@ -73,6 +74,7 @@ public final class RatisLog implements ReplicatedLog {
     private final RaftGroupId groupId;
     private final ModelStateMachine stateMachine;
     private final CommitNotifier notifier;
+    private final ArteryPeers peers;
     private final Optional<EarlyElection> endedLeader;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -84,11 +86,13 @@ public final class RatisLog implements ReplicatedLog {
             RaftGroupId groupId,
             ModelStateMachine stateMachine,
             CommitNotifier notifier,
+            ArteryPeers peers,
             Optional<EarlyElection> endedLeader) {
         this.server = server;
         this.groupId = groupId;
         this.stateMachine = stateMachine;
         this.notifier = notifier;
+        this.peers = peers;
         this.endedLeader = endedLeader;
         this.silentMillis =
                 RaftServerConfigKeys.Rpc.timeoutMax(server.getProperties()).toLong(TimeUnit.MILLISECONDS);
@@ -141,7 +145,7 @@ public final class RatisLog implements ReplicatedLog {
                     ? Optional.empty()
                     : Optional.of(new EarlyElection(
                             server, groupId, peers, settings.timing().electionMin()));
-            return new RatisLog(server, groupId, stateMachine, notifier, endedLeader);
+            return new RatisLog(server, groupId, stateMachine, notifier, peers, endedLeader);
         } catch (IOException | RuntimeException e) {
             RaftLogException reason = e instanceof RaftLogException known
                     ? known
@@ -390,6 +394,15 @@ public final class RatisLog implements ReplicatedLog {
             // The log has not started or is closing, so it is not caught up.
             return CompletableFuture.completedFuture(false);
         }
+    }
+
+    @Override
+    public CompletionStage<Boolean> confirmCurrent() {
+        TermIndex applied = stateMachine.getLastAppliedTermIndex();
+        return applied == null
+                ? CompletableFuture.completedFuture(false)
+                : NewestTerm.isAtMost(applied.getTerm(), server.getId().toString(), members(), peers)
+                        .thenCompose(newest -> newest ? caughtUp() : CompletableFuture.completedFuture(false));
     }
 
     @Override

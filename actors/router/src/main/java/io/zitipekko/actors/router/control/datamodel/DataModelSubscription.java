@@ -18,6 +18,7 @@ import io.zitipekko.transport.control.proto.edge.DataState;
 import io.zitipekko.transport.control.proto.edge.SubscribeToDataModelRequest;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -43,6 +44,9 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
 
     /** Messages of this actor. */
     public sealed interface Command {}
+
+    /** These controllers have changes that the model has lacked for a while. Its own controller may be cut off from them. */
+    public record Follow(Set<ControllerId> ahead) implements Command {}
 
     private record Connected(ControllerId controller) implements Command {}
 
@@ -149,6 +153,7 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
                 .onMessage(Dropped.class, this::onDropped)
                 .onMessage(Check.class, m -> onTick())
                 .onMessage(Renew.class, m -> onRenew())
+                .onMessage(Follow.class, this::onFollow)
                 .onMessage(Behind.class, this::onBehind)
                 .build();
     }
@@ -184,6 +189,15 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
     private Behavior<Command> onInterrupted(Interrupted m) {
         if (m.controller().equals(subscribedTo)) {
             subscribe();
+        }
+        return this;
+    }
+
+    private Behavior<Command> onFollow(Follow m) {
+        if (load == null
+                && (subscribedTo == null || !m.ahead().contains(subscribedTo))
+                && m.ahead().stream().anyMatch(controllers.connected()::contains)) {
+            subscribe(m.ahead());
         }
         return this;
     }
@@ -308,9 +322,13 @@ public final class DataModelSubscription extends AbstractBehavior<DataModelSubsc
     }
 
     private void subscribe() {
+        subscribe(controllers.connected());
+    }
+
+    private void subscribe(Set<ControllerId> candidates) {
         subscriptionId = UUID.randomUUID().toString();
         load = null;
-        for (ControllerId candidate : controllers.connected()) {
+        for (ControllerId candidate : candidates) {
             if (send(candidate, false)) {
                 subscribedTo = candidate;
                 model.awaits("controller " + candidate + " has not sent it yet");

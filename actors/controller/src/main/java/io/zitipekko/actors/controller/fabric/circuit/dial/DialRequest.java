@@ -58,6 +58,12 @@ public record DialRequest(ConnectedRouter router, Message message, PeerView othe
         reply(CircuitReply.failure(message, code, hint, text, ""));
     }
 
+    /** Refuses the dial for a reason that lies with this controller alone. */
+    public void refer(String text) {
+        reply(CircuitReply.last(
+                CircuitReply.failure(message, EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, text, ""), false));
+    }
+
     /** Refuses a dial that was not admitted. Permissions depend on the model, not on the routers within reach. */
     public void refuse(CircuitAdmission.Refused refused) {
         reply(CircuitReply.last(

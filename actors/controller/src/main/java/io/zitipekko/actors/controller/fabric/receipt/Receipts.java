@@ -1,0 +1,125 @@
+package io.zitipekko.actors.controller.fabric.receipt;
+
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.controller.status.RevocationReceipt;
+import io.zitipekko.actors.controller.status.RevocationReceipt.Connection;
+import io.zitipekko.actors.controller.status.RevocationReceipt.Node;
+import io.zitipekko.actors.controller.status.RevocationReceipt.State;
+import io.zitipekko.actors.model.Deadline;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.xgress.CircuitId;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Asks all routers and controllers at once to confirm that an identity is disabled. The revocation itself does not depend on
+ * this: if the controller dies meanwhile, only the receipt is lost. Thread-safe.
+ */
+public final class Receipts {
+    private final Model model;
+    private final FabricDirectory fabric;
+    private final ControllerConfirmations controllers;
+
+    public Receipts(Model model, ControllerCluster cluster, FabricDirectory fabric) {
+        this.model = model;
+        this.fabric = fabric;
+        this.controllers = new ControllerConfirmations(model, cluster);
+    }
+
+    /** See {@link FabricDirectory#revoke}. */
+    public CompletionStage<RevocationReceipt> revoke(
+            IdentityId identity, Supplier<CompletionStage<Void>> disable, Duration timeout, Executor executor) {
+        // The commit removes the circuits, so look before it. The second look finds those that were just being opened.
+        List<CircuitStatus> before = circuits(identity);
+        return disable.get()
+                .thenComposeAsync(
+                        disabled -> {
+                            Map<CircuitId, CircuitStatus> open = new LinkedHashMap<>();
+                            Stream.concat(before.stream(), circuits(identity).stream())
+                                    .forEach(circuit -> open.put(circuit.id(), circuit));
+                            return collect(identity, open, new Deadline(timeout, executor));
+                        },
+                        executor);
+    }
+
+    private List<CircuitStatus> circuits(IdentityId identity) {
+        return fabric.circuits().stream()
+                .filter(circuit -> identity.value().equals(circuit.tags().get("clientId"))
+                        || identity.value().equals(circuit.tags().get("hostId")))
+                .toList();
+    }
+
+    private CompletionStage<RevocationReceipt> collect(
+            IdentityId identity, Map<CircuitId, CircuitStatus> circuits, Deadline deadline) {
+        ModelView view = model.view();
+        RouterConfirmations asking = new RouterConfirmations(fabric, view, identity, circuits.keySet(), deadline);
+        CompletionStage<List<Node>> routers = all(view.all(EdgeRouters.TYPE).stream()
+                .filter(router -> router.fingerprint() != null)
+                .sorted(Comparator.comparing(EdgeRouter::name))
+                .map(asking::of));
+        return routers.thenCombineAsync(
+                all(controllers.of(view.index(), deadline)),
+                (ofRouters, ofControllers) -> {
+                    Map<String, State> states = ofRouters.stream().collect(Collectors.toMap(Node::id, Node::state));
+                    List<Connection> connections = circuits.values().stream()
+                            .map(circuit -> connection(view, identity, circuit, states))
+                            .sorted(Comparator.comparing(Connection::service).thenComparing(Connection::peer))
+                            .toList();
+                    return new RevocationReceipt(view.index(), connections, ofRouters, ofControllers);
+                },
+                deadline.executor());
+    }
+
+    private static CompletionStage<List<Node>> all(Stream<CompletionStage<Node>> asked) {
+        List<CompletableFuture<Node>> answers =
+                asked.map(CompletionStage::toCompletableFuture).toList();
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
+    }
+
+    private static Connection connection(
+            ModelView view, IdentityId identity, CircuitStatus circuit, Map<String, State> routers) {
+        boolean hosted = !identity.value().equals(circuit.tags().get("clientId"));
+        RouterId ingress = circuit.nodes().get(0);
+        RouterId egress = circuit.nodes().get(circuit.nodes().size() - 1);
+        RouterId own = hosted ? egress : ingress;
+        RouterId far = hosted ? ingress : egress;
+        String peer = circuit.tags().getOrDefault(hosted ? "clientId" : "hostId", "");
+        return new Connection(
+                circuit.id().value(),
+                view.get(Services.TYPE, circuit.serviceId())
+                        .map(Service::name)
+                        .orElse(circuit.serviceId().value()),
+                hosted,
+                Optional.of(peer)
+                        .filter(EntityId::isPossible)
+                        .flatMap(id -> view.get(Identities.TYPE, new IdentityId(id)))
+                        .map(Identity::name)
+                        .orElse(peer),
+                view.get(EdgeRouters.TYPE, own).map(EdgeRouter::name).orElse(own.value()),
+                routers.getOrDefault(own.value(), State.UNCONFIRMED).hasClosed()
+                        || routers.get(far.value()) == State.CONFIRMED);
+    }
+}

@@ -1,0 +1,5 @@
+/** Collects the nodes' confirmations that an identity has lost its connections. */
+@NullMarked
+package io.zitipekko.actors.controller.fabric.receipt;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,48 @@
+package io.zitipekko.actors.controller.status;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the nodes of a network have confirmed after an identity was disabled.
+ *
+ * @param index an index of the model at which the identity is disabled
+ * @param connections the identity's open circuits at that time, as far as this controller knew them
+ * @param routers all enrolled routers
+ */
+public record RevocationReceipt(long index, List<Connection> connections, List<Node> routers, List<Node> controllers) {
+    /** How much a node has confirmed. */
+    public enum State {
+        /** It has applied the change. A router has also closed the identity's channels and circuits. */
+        CONFIRMED,
+        /** A router that cannot confirm. Inspections show that it has the change, and that the identity is not connected. */
+        INSPECTED,
+        /** A disabled router, which may not connect to a controller. */
+        DISABLED,
+        /** It may still serve the identity. */
+        UNCONFIRMED;
+
+        /** Whether the identity is known to have lost its connections at such a router. */
+        public boolean hasClosed() {
+            return this == CONFIRMED || this == INSPECTED;
+        }
+    }
+
+    /** @param reason why it is unconfirmed; otherwise empty */
+    public record Node(String id, String name, State state, String reason) {}
+
+    /**
+     * @param hosted whether the identity was the host, and not the client
+     * @param peer the identity at the other end; empty if there is none
+     * @param router the router at the identity's end
+     * @param closed false if no router has vouched for it
+     */
+    public record Connection(
+            String circuit, String service, boolean hosted, String peer, String router, boolean closed) {}
+
+    /** Whether no node is unconfirmed. */
+    public boolean complete() {
+        return Stream.concat(routers.stream(), controllers.stream())
+                .noneMatch(node -> node.state() == State.UNCONFIRMED);
+    }
+}

@@ -1,0 +1,161 @@
+package io.zitipekko.actors.controller.fabric;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import io.zitipekko.actors.controller.cluster.MemoryCluster;
+import io.zitipekko.actors.controller.status.RevocationReceipt;
+import io.zitipekko.actors.controller.status.RevocationReceipt.Node;
+import io.zitipekko.actors.controller.status.RevocationReceipt.State;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
+import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.channel.message.Results;
+import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.ControlHeader;
+import io.zitipekko.transport.control.proto.InspectRequest;
+import io.zitipekko.transport.control.proto.InspectResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class ReceiptsTest {
+    private static final IdentityId ALICE = new IdentityId("alice");
+    private static final Duration LONG = Duration.ofSeconds(60);
+
+    private final MemoryCluster cluster = new MemoryCluster();
+    private final TestFabric one =
+            new TestFabric(TestFabric.QUICK, InMemoryModel.create(), TestFabric.newAuthority(), cluster.join("one"));
+
+    @AfterEach
+    void stop() {
+        one.close();
+        cluster.close();
+    }
+
+    private RevocationReceipt revoke(Duration timeout) {
+        return one.directory()
+                .revoke(ALICE, () -> CompletableFuture.completedFuture(null), timeout)
+                .toCompletableFuture()
+                .join();
+    }
+
+    private void ours(TestFabric at, String id, Message answer) {
+        FakeRouter router = at.enroll(id);
+        router.revision = CapabilityLevel.CURRENT.appendTo("ziti-pekko");
+        router.connect();
+        router.channel().onRequest(request -> Optional.of(answer)
+                .filter(any ->
+                        request.headers().string(ControlHeader.REVOKED_IDENTITY).equals(Optional.of("alice"))));
+    }
+
+    /** @param lag how many changes its data model lacks */
+    private void openZitis(String id, int lag, boolean closed) {
+        one.connect(id).channel().onRequest(request -> {
+            String name = FakeRouter.parse(InspectRequest.parser(), request).getRequestedValues(0);
+            String value = name.equals("router-data-model-index")
+                    ? "{'index':" + (one.model.view().index() - lag) + ",'timeline':'"
+                            + one.model.view().timelineId() + "'}"
+                    : "{'identity_connections':{'alice':{'connections':[{'closed':" + closed + "}]}}}";
+            InspectResponse.Builder response = InspectResponse.newBuilder()
+                    .addValues(InspectResponse.InspectValue.newBuilder()
+                            .setName(name)
+                            .setValue(value.replace('\'', '"')));
+            return Optional.of(Message.of(
+                    ControlContentType.INSPECT_RESPONSE,
+                    Headers.EMPTY,
+                    response.build().toByteArray()));
+        });
+    }
+
+    @Test
+    void tellsWhatEachKindOfRouterHasConfirmed() {
+        ours(one, "a-ours", Results.success(""));
+        ours(one, "b-behind", Results.failure("its data model is at index 1"));
+        openZitis("c-openziti", 0, true);
+        openZitis("d-openziti-behind", 1, true);
+        openZitis("e-openziti-connected", 0, false);
+        one.enroll("f-offline");
+        one.enroll("g-disabled");
+        EdgeRouter enabled = one.router("g-disabled");
+        one.change(Samples.replace(
+                EdgeRouters.TYPE, enabled, enabled.with().disabled(true).build()));
+        one.change(Samples.put(Samples.router("h-never-enrolled", false)
+                .with()
+                .verified(false)
+                .fingerprint(null)
+                .certPem(null)
+                .build()));
+
+        RevocationReceipt receipt = revoke(Duration.ofMillis(100));
+
+        assertThat(receipt.routers())
+                .extracting(Node::id, Node::state)
+                .containsExactly(
+                        tuple("a-ours", State.CONFIRMED),
+                        tuple("b-behind", State.UNCONFIRMED),
+                        tuple("c-openziti", State.INSPECTED),
+                        tuple("d-openziti-behind", State.UNCONFIRMED),
+                        tuple("e-openziti-connected", State.UNCONFIRMED),
+                        tuple("f-offline", State.UNCONFIRMED),
+                        tuple("g-disabled", State.DISABLED));
+        assertThat(receipt.routers().get(1).reason()).isEqualTo("its data model is at index 1");
+        assertThat(receipt.complete()).isFalse();
+    }
+
+    @Test
+    void reachesRoutersThroughAnotherControllerAndNamesThatOneWhenItIsCutOff() {
+        try (TestFabric two = new TestFabric(one, cluster.join("two"))) {
+            one.change(new Change.Put<>(
+                    Controllers.TYPE,
+                    Samples.controller("two")
+                            .with()
+                            .version(CapabilityLevel.CURRENT.appendTo("0.2.0"))
+                            .build(),
+                    null));
+            ours(two, "far", Results.success(""));
+            await().until(() -> one.directory().router(new RouterId("far")).isPresent());
+
+            RevocationReceipt receipt = revoke(LONG);
+            assertThat(receipt.routers()).extracting(Node::state).containsExactly(State.CONFIRMED);
+            assertThat(receipt.complete()).isTrue();
+
+            cluster.cut("two");
+            one.change(Samples.put(Samples.identity("later")));
+            assertThat(revoke(Duration.ofMillis(100)).controllers())
+                    .extracting(Node::id, Node::reason)
+                    .containsExactly(tuple("one", ""), tuple("two", "it is unreachable"));
+        }
+    }
+
+    @Test
+    void asksAllRoutersAtOnce() {
+        List<FakeRouter> routers =
+                IntStream.range(0, 20).mapToObj(i -> one.enroll("r" + i)).toList();
+        for (FakeRouter router : routers) {
+            router.revision = CapabilityLevel.CURRENT.appendTo("ziti-pekko");
+            router.connect();
+        }
+
+        CompletableFuture<RevocationReceipt> receipt = one.directory()
+                .revoke(ALICE, () -> CompletableFuture.completedFuture(null), LONG)
+                .toCompletableFuture();
+
+        await().until(() -> routers.stream().allMatch(router -> router.channel().sent().stream()
+                .anyMatch(message -> message.contentType() == ControlContentType.CONFIRM_REVOCATION)));
+        assertThat(receipt).as("no router has answered").isNotDone();
+    }
+}

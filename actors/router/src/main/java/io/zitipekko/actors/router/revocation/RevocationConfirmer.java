@@ -1,0 +1,94 @@
+package io.zitipekko.actors.router.revocation;
+
+import io.zitipekko.actors.model.Deadline;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.router.ControllerId;
+import io.zitipekko.actors.router.control.ControlMessages;
+import io.zitipekko.actors.router.datamodel.Position;
+import io.zitipekko.actors.router.datamodel.StreamedDataModel;
+import io.zitipekko.actors.router.edge.EdgeConnection;
+import io.zitipekko.actors.router.edge.EdgeSide;
+import io.zitipekko.actors.router.forwarder.Forwarder;
+import io.zitipekko.transport.channel.Lane;
+import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Results;
+import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.control.ControlHeader;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Answers a controller that wants a receipt (message 50106): once the data model has the change, and the identity has no
+ * channel and no circuit here. Its own revocation does not wait for this request.
+ *
+ * @param model empty if this router follows no data model, and so admits no identity
+ * @param follow gets controllers that have changes which the model has lacked for a while
+ */
+public record RevocationConfirmer(
+        Optional<StreamedDataModel> model,
+        Optional<EdgeSide> edge,
+        Forwarder forwarder,
+        Consumer<Set<ControllerId>> follow,
+        Executor executor) {
+    /** Together shorter than the controller's timeout, so that the reason arrives. */
+    private static final Duration FROM_OWN_CONTROLLER = Duration.ofMillis(1500);
+
+    private static final Duration FROM_ANY_CONTROLLER = Duration.ofMillis(2500);
+
+    public void connect(ControlMessages messages) {
+        messages.on(ControlContentType.CONFIRM_REVOCATION, (from, request) -> confirm(from.controller(), request)
+                .thenAccept(obstacle -> from.channel()
+                        .reply(
+                                Lane.DEFAULT,
+                                request,
+                                obstacle.map(Results::failure).orElseGet(() -> Results.success("")))));
+    }
+
+    private CompletionStage<Optional<String>> confirm(ControllerId controller, Message request) {
+        Optional<IdentityId> identity = request.headers()
+                .string(ControlHeader.REVOKED_IDENTITY)
+                .filter(EntityId::isPossible)
+                .map(IdentityId::new);
+        Optional<Position> wanted = Position.in(request);
+        if (identity.isEmpty() || wanted.isEmpty()) {
+            return CompletableFuture.completedFuture(Optional.of("the request needs an identity and an index"));
+        }
+        Supplier<Optional<String>> obstacle =
+                () -> lacking(identity.get(), wanted.get()).or(() -> close(identity.get()));
+        return new Deadline(FROM_OWN_CONTROLLER, executor).poll(obstacle).thenCompose(found -> {
+            if (found.isEmpty()) {
+                return CompletableFuture.completedFuture(found);
+            }
+            follow.accept(Set.of(controller));
+            return new Deadline(FROM_ANY_CONTROLLER, executor).poll(obstacle);
+        });
+    }
+
+    private Optional<String> lacking(IdentityId identity, Position wanted) {
+        return model.flatMap(own -> own.position().includes(wanted)
+                ? own.identity(identity)
+                        .filter(known -> !known.disabled())
+                        .map(known -> "the identity is enabled again")
+                : Optional.of("its data model is at index " + own.position().index() + ", and lacks change "
+                        + wanted.index()));
+    }
+
+    /** Channels first, because they tell their SDKs the reason. A closed channel admits nothing that the second step could miss. */
+    private Optional<String> close(IdentityId identity) {
+        Collection<EdgeConnection> channels =
+                edge.map(side -> side.channels(identity)).orElse(List.of());
+        channels.forEach(channel -> channel.close("identity disabled"));
+        forwarder.abort(tags -> identity.value().equals(tags.get("clientId"))
+                || identity.value().equals(tags.get("hostId")));
+        return channels.isEmpty() ? Optional.empty() : Optional.of("the identity's channels are still closing");
+    }
+}
