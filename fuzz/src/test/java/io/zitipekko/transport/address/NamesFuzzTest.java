@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.zitipekko.fuzz.Bounds;
+import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.VersionInfo;
+import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.SpiffeId;
+import io.zitipekko.transport.tls.stage.NegotiatedTls;
+import io.zitipekko.transport.trace.TraceHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -24,6 +28,8 @@ class NamesFuzzTest {
                         "spiffe://network",
                         "v2.1.0|abc123|2026-01-02 03:04:05|linux|amd64",
                         "da39a3ee5e6b4b0d3255bfef95601890afd80709",
+                        "TLS 1.3 X25519MLKEM768",
+                        "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01",
                         "256.1.1.1",
                         "::ffff:1.2.3.4")
                 .map(text -> text.getBytes(StandardCharsets.UTF_8));
@@ -38,6 +44,9 @@ class NamesFuzzTest {
             stable(text, SpiffeId::parse);
             stable(text, VersionInfo::parse);
             stable(text, Fingerprint::new);
+            stable(text, NegotiatedTls::parse);
+            TraceHeader.of(
+                    Headers.builder().bytes(EdgeHeader.TRACE_CONTEXT, bytes).build());
             CertificateNames.literalAddress(text);
             try {
                 TransportAddress address = TransportAddress.parse(text);

@@ -11,12 +11,13 @@ import io.zitipekko.transport.control.proto.CtrlProto;
 import io.zitipekko.transport.control.proto.edge.EdgeCtrlProto;
 import io.zitipekko.transport.control.proto.metrics.MetricsProto;
 import io.zitipekko.transport.edge.proto.EdgeClientProto;
+import io.zitipekko.transport.management.proto.MgmtProto;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The protobuf bodies of all messages of control and edge channels. The first byte chooses the message; the rest is its body: an
+ * The protobuf bodies of all messages of control, edge and management channels. The first byte chooses the message; the rest is its body: an
  * {@link InvalidProtocolBufferException} or a message that comes back as it was.
  */
 class ProtobufFuzzTest {
@@ -24,7 +25,8 @@ class ProtobufFuzzTest {
                     CtrlProto.getDescriptor(),
                     EdgeCtrlProto.getDescriptor(),
                     EdgeClientProto.getDescriptor(),
-                    MetricsProto.getDescriptor())
+                    MetricsProto.getDescriptor(),
+                    MgmtProto.getDescriptor())
             .flatMap(ProtobufFuzzTest::messages)
             .toList();
 

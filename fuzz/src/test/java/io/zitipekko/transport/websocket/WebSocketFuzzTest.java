@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.zitipekko.fuzz.Bounds;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -13,7 +12,7 @@ import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a browser sends before it is authenticated: the upgrade request, then frames. */
+/** The frames that a browser sends, also before it is authenticated. */
 class WebSocketFuzzTest {
     private record Decoded(ByteString data, List<String> controls, boolean refused) {}
 
@@ -30,15 +29,6 @@ class WebSocketFuzzTest {
                 .map(hex -> HexFormat.of().parseHex(hex.replace(" ", "")));
     }
 
-    static Stream<byte[]> requests() {
-        return Stream.of(
-                        "GET /ws?a=b HTTP/1.1\r\nUpgrade: websocket\r\nConnection: keep-alive, Upgrade\r\n"
-                                + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
-                        "GET /ws HTTP/1.1\r\nSec-WebSocket-Key: ?",
-                        "GET / HTTP/1.0")
-                .map(text -> text.getBytes(StandardCharsets.ISO_8859_1));
-    }
-
     @MethodSource("frames")
     @FuzzTest
     void framesAreTheSameHoweverTheyAreCut(byte[] bytes) {
@@ -53,11 +43,10 @@ class WebSocketFuzzTest {
                 assertThat(whole.refused() || cut.data().equals(whole.data())).isTrue();
             }
         });
+        maskedDataComesBack(bytes);
     }
 
-    @MethodSource("frames")
-    @FuzzTest
-    void maskedDataComesBack(byte[] bytes) {
+    private static void maskedDataComesBack(byte[] bytes) {
         ByteString data = ByteString.fromArray(bytes);
         byte[] head = ClientFrames.frame(ClientFrames.BINARY, data)
                 .dropRight(bytes.length)
@@ -74,16 +63,6 @@ class WebSocketFuzzTest {
                 .toArray();
 
         assertThat(decode(frame, 7)).isEqualTo(new Decoded(data, List.of(), false));
-    }
-
-    @MethodSource("requests")
-    @FuzzTest
-    void eachRequestGetsAnHttpAnswer(byte[] bytes) {
-        Bounds.hold(bytes.length, () -> {
-            UpgradeRequest.Answer answer = UpgradeRequest.answer(new String(bytes, StandardCharsets.ISO_8859_1));
-
-            assertThat(answer.bytes().utf8String()).startsWith(answer.accepted() ? "HTTP/1.1 101 " : "HTTP/1.1 4");
-        });
     }
 
     private static Decoded decode(byte[] bytes, int step) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  * An edge router that this identity may use (protocol/05 section 8.2). The SDK identifies routers by their names.
  *
  * @param online whether the router was connected to a controller at the time of the request
- * @param address the router's address for TLS connections; empty when it has none
+ * @param address the router's address for TLS connections; empty when it has no valid one
  */
 public record EdgeRouterDetail(String name, boolean online, Optional<TransportAddress> address) {
     static EdgeRouterDetail of(JsonNode data) {
@@ -18,9 +18,16 @@ public record EdgeRouterDetail(String name, boolean online, Optional<TransportAd
                 .path("tls")
                 .asText(data.path("urls").path("tls").asText(""));
         return new EdgeRouterDetail(
-                data.path("name").asText(),
-                data.path("isOnline").asBoolean(true),
-                url.isEmpty() ? Optional.empty() : Optional.of(TransportAddress.parse(url)));
+                data.path("name").asText(), data.path("isOnline").asBoolean(true), address(url));
+    }
+
+    /** Each router chooses its own address, so a wrong one must not hide the other routers of a list. */
+    private static Optional<TransportAddress> address(String url) {
+        try {
+            return Optional.of(TransportAddress.parse(url));
+        } catch (IllegalArgumentException noneOrWrong) {
+            return Optional.empty();
+        }
     }
 
     static List<EdgeRouterDetail> listOf(JsonNode array) {

@@ -63,7 +63,11 @@ public final class FleetSerializer extends SerializerWithStringManifest {
             throw new NotSerializableException("unknown message from another member");
         }
         try {
-            return mapper.readValue(bytes, type);
+            FleetMessage message = mapper.readValue(bytes, type);
+            if (message == null) {
+                throw new IOException("null instead of a message");
+            }
+            return message;
         } catch (IOException e) {
             throw new NotSerializableException("message '" + manifest + "' from another member: " + e.getMessage());
         }

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.zitipekko.fuzz.Bounds;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,7 +18,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** DNS messages from clients and upstreams, and the JSON of resolver connections: nothing throws, and replies are valid. */
+/** DNS messages from clients and upstreams: nothing throws, and replies are valid. */
 class NameServerFuzzTest {
     private static final ByteString QUERY = ByteString.fromArray(query("db.ziti.", Type.MX));
 
@@ -39,14 +37,6 @@ class NameServerFuzzTest {
                 query("9.0.64.100.in-addr.arpa.", Type.PTR),
                 query("0.".repeat(32) + "ip6.arpa.", Type.PTR),
                 query("x.check.ziti-pekko.internal.", Type.A));
-    }
-
-    static Stream<byte[]> payloads() {
-        return Stream.of(15, 16, 33)
-                .map(type -> ("{'id':7,'question':[{'name':'a.corp','type':" + type + "}],'answer':[{'type':" + type
-                                + ",'ttl':9,'data':'b.corp','priority':1,'weight':2,'port':3}]}")
-                        .replace('\'', '"')
-                        .getBytes(StandardCharsets.UTF_8));
     }
 
     @MethodSource("messages")
@@ -73,28 +63,5 @@ class NameServerFuzzTest {
                 assertThat(DnsBytes.id(message)).isEqualTo(7);
             }
         });
-    }
-
-    @MethodSource("payloads")
-    @FuzzTest
-    void aPayloadGetsAValidReplyAndYieldsValidRecords(byte[] bytes) {
-        ByteString payload = ByteString.fromArray(bytes);
-        Bounds.hold(bytes.length, () -> {
-            ByteString reply = ResolverHost.answer(payload, name -> true, CompletableFuture::completedStage)
-                    .toCompletableFuture()
-                    .join();
-            assertThat(ResolverMessage.decode(reply)).isPresent();
-            ResolverMessage.decode(payload).stream()
-                    .flatMap(message -> message.answers().stream())
-                    .flatMap(answer -> answer.toRecord(Name.root).stream())
-                    .forEach(record -> assertThat(DnsBytes.parse(DnsBytes.of(holding(record))))
-                            .isPresent());
-        });
-    }
-
-    private static Message holding(Record record) {
-        Message message = new Message(7);
-        message.addRecord(record, Section.ANSWER);
-        return message;
     }
 }

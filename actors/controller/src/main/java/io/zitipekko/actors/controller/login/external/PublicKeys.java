@@ -59,7 +59,8 @@ final class PublicKeys {
     static Map<String, PublicKey> ofKeySet(String json, Consumer<String> skipped) throws IOException {
         List<Object> listed;
         try {
-            listed = JSONObjectUtils.getJSONArray(JSONObjectUtils.parse(json), "keys");
+            Map<String, Object> set = JSONObjectUtils.parse(json);
+            listed = set == null ? null : JSONObjectUtils.getJSONArray(set, "keys");
         } catch (ParseException e) {
             throw new IOException("the response is not a JWKS: " + e.getMessage(), e);
         }

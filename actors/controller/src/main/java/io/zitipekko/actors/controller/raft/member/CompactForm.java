@@ -29,6 +29,10 @@ final class CompactForm {
 
     /** @throws IOException when the bytes are no message of this type */
     static <T> T read(Class<T> type, byte[] bytes) throws IOException {
-        return MAPPER.readValue(bytes, type);
+        T message = MAPPER.readValue(bytes, type);
+        if (message == null) {
+            throw new IOException("null instead of a message");
+        }
+        return message;
     }
 }
