@@ -16,6 +16,7 @@ import io.zitipekko.config.section.KeyFetchSection;
 import io.zitipekko.config.section.MaxStaleness;
 import io.zitipekko.config.section.OidcSection;
 import io.zitipekko.config.section.Section;
+import io.zitipekko.config.section.TlsSection;
 import io.zitipekko.config.section.WebSection;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
@@ -105,6 +106,7 @@ public final class ControllerConfigReader {
 
     private ControllerConfig read() {
         ConfigFiles.requireVersion(root, file);
+        TlsSection.apply(root);
         Section identitySection = root.requiredSection("identity");
         IdentityConfig config = IdentitySection.read(identitySection);
         if (config.serverCert() == null && config.serverKey() == null) {

@@ -11,6 +11,7 @@ import io.zitipekko.config.section.IdentitySection;
 import io.zitipekko.config.section.LinkSection;
 import io.zitipekko.config.section.MaxStaleness;
 import io.zitipekko.config.section.Section;
+import io.zitipekko.config.section.TlsSection;
 import io.zitipekko.config.section.TunnelSection;
 import io.zitipekko.config.section.WebSection;
 import io.zitipekko.config.section.WebSocketSection;
@@ -98,6 +99,7 @@ public final class RouterConfigReader {
     }
 
     private RouterConfig basics(Predicate<Path> writable) {
+        TlsSection.apply(root);
         Section ctrl = root.requiredSection("ctrl");
         // The settings for running judge the other keys.
         ctrl.tolerate(ctrl.keys().toArray(String[]::new));

@@ -13,6 +13,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.ReloadingIdentity;
+import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -228,6 +229,9 @@ public final class WebSection {
         }
         if (max.compareTo(TLS_1_2) < 0 || max.compareTo(min) < 0) {
             throw options.wrong("maxTLSVersion", max, "TLS1.2 or TLS1.3, and not below minTLSVersion");
+        }
+        if (max.equals(TLS_1_2) && NativeTls.isRequired()) {
+            throw options.wrong("maxTLSVersion", max, "TLS1.3, because post-quantum key exchange is required");
         }
         if (min.equals(TLS_1_3)) {
             return TlsVersions.ONLY_1_3;

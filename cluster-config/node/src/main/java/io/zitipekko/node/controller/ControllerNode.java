@@ -36,6 +36,7 @@ import io.zitipekko.node.cluster.MemberHello;
 import io.zitipekko.node.cluster.PreferredLeader;
 import io.zitipekko.node.cluster.RunningMember;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -105,6 +106,7 @@ public final class ControllerNode {
      * of several first waits for its log. Fails with a single cause and then leaves nothing running.
      */
     public static CompletionStage<ControllerNode> start(ControllerConfig file, Clock clock) {
+        NativeTls.prepare();
         return file.cluster().host().isPresent()
                 ? MemberStart.start(file, clock)
                 : start(file, clock, context -> CompletableFuture.completedFuture(null));
@@ -117,6 +119,7 @@ public final class ControllerNode {
     public static CompletionStage<ControllerNode> startNew(
             ControllerConfig file, String user, String password, Clock clock) {
         ControllerInit.check(user, password, ControllerInit.DEFAULT_NAME);
+        NativeTls.prepare();
         return start(
                 file,
                 clock,

@@ -15,6 +15,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.version.ProductVersion;
 import java.time.Clock;
 import java.util.List;
@@ -53,6 +54,7 @@ public final class RouterNode {
      * with a single cause.
      */
     public static CompletionStage<RouterNode> start(RouterSettings settings, Clock clock) {
+        NativeTls.prepare();
         EndpointsFile endpoints = new EndpointsFile(settings.controllers().endpointsFile());
         List<TransportAddress> remembered = endpoints.read();
         List<TransportAddress> controllers =

@@ -26,6 +26,7 @@ import javax.net.ssl.SSLSocket;
  * A blocking TLS client over an engine and a connected socket, with as much of {@link SSLSocket} as an HTTP client
  * needs. One thread may read while another one writes, and any thread may close. A read that timed out can be repeated.
  */
+@SuppressWarnings("UnsynchronizedOverridesSynchronized") // closing must never wait for another thread
 public final class EngineSocket extends SSLSocket {
     private static final int RECORD = 18 * 1024;
 

@@ -70,19 +70,20 @@ public final class NativeTls {
         return value.equals(REQUIRED);
     }
 
+    /** Makes this process refuse connections without the hybrid group from now on. */
+    public static void require() {
+        System.setProperty(PROPERTY, REQUIRED);
+    }
+
     /**
      * Loads the engine for a node that starts, so that no event loop waits for it.
      *
-     * @param required makes the whole process refuse connections without the hybrid group from now on
-     * @throws IllegalStateException if the group is required, and the engine cannot be used
+     * @throws IllegalStateException if the hybrid group is required, and the engine cannot be used
      */
-    public static void prepare(boolean required) {
+    public static void prepare() {
         Library library = library();
-        if ((required || isRequired()) && library.engines == null) {
+        if (isRequired() && library.engines == null) {
             throw impossible(library.fault);
-        }
-        if (required) {
-            System.setProperty(PROPERTY, REQUIRED);
         }
     }
 

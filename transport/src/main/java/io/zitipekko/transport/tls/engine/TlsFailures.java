@@ -15,12 +15,14 @@ import javax.net.ssl.SSLHandshakeException;
  */
 record TlsFailures(boolean onlyHybrid) {
     private static final Pattern REASON = Pattern.compile("OPENSSL_internal:(?:(?:SSLV3|TLSV1)_(ALERT_)?)?(\\w+)");
+    /** How a handshake without a common group ends. The last one is the alert of the JDK's servers. */
     private static final Set<String> OF_OTHER_GROUPS = Set.of(
             "no_shared_group",
             "handshake_failure",
             "handshake_failure_on_client_hello",
             "protocol_version",
-            "unsupported_protocol");
+            "unsupported_protocol",
+            "unexpected_message");
 
     /** @param proved whether the handshake had succeeded on this side */
     SSLException explained(SSLException failure, boolean proved) {
