@@ -460,8 +460,8 @@ class EdgeCommandsIT {
         assertThat(CommandLines.printed(() -> advisor.advise(login, "identities", "erin", "services", "")))
                 .contains("erin (0) -> fax1 (0)", "erin (0) -> fax2 (0)");
         assertThat(asked.getAndSet(0))
-                .as("its id, the identity, its services, advice for each")
-                .isEqualTo(5);
+                .as("its id, the identity, its services, advice and diagnosis for each")
+                .isEqualTo(7);
 
         DeleteEntities.OfEdge deletion = new DeleteEntities.OfEdge();
         deletion.type = "service";
