@@ -19,6 +19,7 @@ import io.zitipekko.api.http.caller.Challenge;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.TlsPeer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -64,12 +66,13 @@ public final class RequestPipeline {
         this.handlers = context.handlers();
     }
 
-    public CompletionStage<HttpResponse> answer(HttpRequest request, TlsPeer peer) {
+    /** @param prolong gets the {@linkplain ApiHandler#extraTime extra time} for which the connection must stay open */
+    public CompletionStage<HttpResponse> answer(HttpRequest request, TlsPeer peer, Consumer<Duration> prolong) {
         String id = newId();
         return bodies.read(request)
                 .exceptionally(RequestPipeline::unreadable)
                 .thenApply(body -> new Arrived(body, System.nanoTime()))
-                .thenComposeAsync(arrived -> dispatch(id, request, peer, punctual(arrived)), handlers)
+                .thenComposeAsync(arrived -> dispatch(id, request, peer, punctual(arrived), prolong), handlers)
                 .thenApply(renderer::withRoom)
                 .handle((response, failure) -> {
                     if (failure == null) {
@@ -110,7 +113,8 @@ public final class RequestPipeline {
         return arrived.body();
     }
 
-    private CompletionStage<ApiResponse> dispatch(String id, HttpRequest request, TlsPeer peer, byte[] body) {
+    private CompletionStage<ApiResponse> dispatch(
+            String id, HttpRequest request, TlsPeer peer, byte[] body, Consumer<Duration> prolong) {
         String method = request.method().value();
         if (method.equals("OPTIONS")) {
             return CompletableFuture.completedFuture(Cors.preflight(request));
@@ -128,8 +132,12 @@ public final class RequestPipeline {
                 .toCompletableFuture();
         // Usually the caller is known at once and this thread continues. Otherwise go back to a thread for handlers.
         Executor next = admitted.isDone() ? Runnable::run : handlers;
-        return withDeadline(admitted.thenComposeAsync(
-                caller -> handle(id, method, path, match, headers, peer, caller, body, request), next));
+        Duration extraTime = match.route().handler().extraTime();
+        prolong.accept(extraTime);
+        return withDeadline(
+                extraTime,
+                admitted.thenComposeAsync(
+                        caller -> handle(id, method, path, match, headers, peer, caller, body, request), next));
     }
 
     /** {@code Accept} cannot tell, because some API clients, such as Java's own, ask for HTML first. */
@@ -251,13 +259,19 @@ public final class RequestPipeline {
                 session, RequestContext.bearers(headers), peer.certificates(), peer.remote());
     }
 
-    private CompletionStage<ApiResponse> withDeadline(CompletionStage<ApiResponse> answer) {
+    private CompletionStage<ApiResponse> withDeadline(Duration extraTime, CompletionStage<ApiResponse> answer) {
         CompletableFuture<ApiResponse> future = answer.toCompletableFuture();
         if (future.isDone()) {
             return future;
         }
         return future.copy()
-                .orTimeout(context.settings().limits().handlerTimeout().toMillis(), TimeUnit.MILLISECONDS);
+                .orTimeout(
+                        context.settings()
+                                .limits()
+                                .handlerTimeout()
+                                .plus(extraTime)
+                                .toMillis(),
+                        TimeUnit.MILLISECONDS);
     }
 
     private ApiError toError(String id, HttpRequest request, Throwable cause) {

@@ -27,7 +27,7 @@ public record RequestSettings(Duration timeout, boolean readOnly, Consumer<Strin
     /** Waits a minute, unless the user has chosen a timeout. */
     RequestSettings forLongWork() {
         return timeout.equals(DEFAULTS.timeout)
-                ? new RequestSettings(Duration.ofMinutes(1), readOnly, bodies, results)
+                ? new RequestSettings(Duration.ofMinutes(2), readOnly, bodies, results)
                 : this;
     }
 

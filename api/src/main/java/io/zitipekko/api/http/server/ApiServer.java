@@ -61,7 +61,7 @@ public final class ApiServer {
                     exchange.begun();
                     return request;
                 })
-                .mapAsync(1, request -> pipeline.answer(request, peer))
+                .mapAsync(1, request -> pipeline.answer(request, peer, exchange::prolong))
                 .map(response -> {
                     if (response.status().intValue() == SWITCHING_PROTOCOLS) {
                         exchange.switched();

@@ -54,6 +54,7 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
     static final class Exchange {
         private volatile boolean serving;
 
+        private volatile Duration extraTime = Duration.ZERO;
         private volatile boolean websocket;
         /** The number of requests so far. When it grows, the headers of a request are complete. */
         private volatile int requests;
@@ -61,7 +62,13 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
         @SuppressWarnings({"NonAtomicOperationOnVolatileField", "NonAtomicVolatileUpdate"}) // only the HTTP side writes
         void begun() {
             requests++;
+            extraTime = Duration.ZERO;
             serving = true;
+        }
+
+        /** The request in progress may take this much longer than others. */
+        void prolong(Duration extra) {
+            extraTime = extra;
         }
 
         void ended() {
@@ -203,7 +210,9 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
         /** The longest time without a byte if the connection is not idle. */
         private Duration longestPause() {
             boolean working = exchange.serving && !exchange.websocket;
-            return working ? limits.idleTimeout().plus(limits.handlerTimeout()) : LONGEST_SILENCE;
+            return working
+                    ? limits.idleTimeout().plus(limits.handlerTimeout()).plus(exchange.extraTime)
+                    : LONGEST_SILENCE;
         }
 
         private void considerPull() {

@@ -14,6 +14,7 @@ import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.management.entity.ManagementContext;
 import io.zitipekko.transport.text.Cause;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,9 @@ public final class NetworkRoutes {
     /** No permission has this name. */
     private static final Access READ_EVERYTHING = Access.permission("network", Access.Action.READ);
 
+    /** For the plan, and for the commit of a huge change. A caller that is cut off does not learn whether its file was applied. */
+    private static final Duration EXTRA_TIME = TimeLimit.LONGEST.plusSeconds(60);
+
     private static final int PLACES = 8;
 
     /** An export or a long file can take a good part of the heap, so two of them never run together. */
@@ -46,9 +50,9 @@ public final class NetworkRoutes {
     }
 
     public void addTo(ApiRoutes.Builder routes) {
-        routes.get("network", READ_EVERYTHING, ApiHandler.direct(this::export))
-                .post("network/plan", READ_EVERYTHING, ApiHandler.direct(this::plan))
-                .post("network/apply", Access.ADMIN, this::apply);
+        routes.get("network", READ_EVERYTHING, ApiHandler.slow(EXTRA_TIME, ApiHandler.direct(this::export)))
+                .post("network/plan", READ_EVERYTHING, ApiHandler.slow(EXTRA_TIME, ApiHandler.direct(this::plan)))
+                .post("network/apply", Access.ADMIN, ApiHandler.slow(EXTRA_TIME, this::apply));
     }
 
     private ApiResponse export(RequestContext request) {

@@ -5,8 +5,7 @@ import java.time.Duration;
 
 /** Ends a plan that takes too long, because its caller decides how much work it is. */
 final class TimeLimit {
-    /** Less than the time after which an idle connection is closed. */
-    private static final Duration LONGEST = Duration.ofSeconds(25);
+    static final Duration LONGEST = Duration.ofSeconds(25);
 
     private final long end = System.nanoTime() + LONGEST.toNanos();
 

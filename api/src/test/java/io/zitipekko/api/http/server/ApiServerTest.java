@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
@@ -96,6 +97,8 @@ class ApiServerTest {
                     LONG_ONES.arriveAndDeregister();
                     return ApiResponse.empty();
                 }))
+                .get("prolonged", Access.ANONYMOUS, ApiHandler.slow(MINUTE, r -> new CompletableFuture<ApiResponse>()
+                        .completeOnTimeout(ApiResponse.ok(Json.object()), 1, TimeUnit.SECONDS)))
                 .get("broken", Access.ANONYMOUS, r -> {
                     throw new IllegalStateException("secret detail");
                 })
@@ -479,6 +482,11 @@ class ApiServerTest {
     @Test
     void aHandlerThatDoesNotAnswerIsAnsweredFor() throws Exception {
         assertError(send(request(impatient, "/slow")), 503, "TIMEOUT");
+    }
+
+    @Test
+    void aHandlerWithExtraTimeMayOutlastTheTimeout() throws Exception {
+        assertThat(send(request(impatient, "/prolonged")).statusCode()).isEqualTo(200);
     }
 
     @Test

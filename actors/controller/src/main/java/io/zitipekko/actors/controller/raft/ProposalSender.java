@@ -130,7 +130,9 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
         if (routes.isEmpty()) {
             timers.startTimerWithFixedDelay(new Tick(), TICK);
         }
-        send(propose.call(), System.nanoTime() + deadline.toNanos());
+        PendingCalls.Waiting waiting = pending.get(propose.call());
+        Duration limit = waiting == null ? deadline : scaled(deadline, waiting);
+        send(propose.call(), System.nanoTime() + limit.toNanos());
         return this;
     }
 
@@ -162,7 +164,8 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
         long now = System.nanoTime();
         for (CallId call : List.copyOf(routes.keySet())) {
             Route route = routes.get(call);
-            if (route == null || pending.get(call) == null) {
+            PendingCalls.Waiting waiting = pending.get(call);
+            if (route == null || waiting == null) {
                 routes.remove(call);
             } else if (now - route.giveUp() >= 0) {
                 routes.remove(call);
@@ -170,7 +173,8 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
                         call,
                         new ModelException(
                                 ModelException.Kind.NO_LEADER,
-                                "no controller confirmed the change within " + deadline.toSeconds()
+                                "no controller confirmed the change within "
+                                        + scaled(deadline, waiting).toSeconds()
                                         + " s: it may or may not have been applied"));
             } else if (now - route.nextSend() >= 0) {
                 send(call, route.giveUp());
@@ -182,6 +186,10 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
         return this;
     }
 
+    private static Duration scaled(Duration time, PendingCalls.Waiting waiting) {
+        return time.multipliedBy(1 + waiting.proposal().changes().size() / CHANGES_PER_RETRY);
+    }
+
     private void send(CallId call, long giveUp) {
         PendingCalls.Waiting waiting = pending.get(call);
         if (waiting == null) {
@@ -191,9 +199,7 @@ public final class ProposalSender extends AbstractBehavior<ProposalSender.Comman
         Optional<ActorRef<ModelWriterActor.Command>> writer = leader.get().flatMap(writers);
         writer.ifPresent(actor -> actor.tell(new ModelWriterActor.Submit(
                 call, waiting.proposal(), getContext().getSelf())));
-        Duration next = writer.isPresent()
-                ? RETRY.multipliedBy(1 + waiting.proposal().changes().size() / CHANGES_PER_RETRY)
-                : NO_LEADER_RETRY;
+        Duration next = writer.isPresent() ? scaled(RETRY, waiting) : NO_LEADER_RETRY;
         routes.put(call, new Route(System.nanoTime() + next.toNanos(), giveUp));
     }
 }
