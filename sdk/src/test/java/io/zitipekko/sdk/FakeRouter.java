@@ -48,6 +48,24 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
 
     private record CircuitOf(Channel channel, String circuit) {}
 
+    /** What a hostile router does to the connections in data mode. */
+    interface Tampering {
+        default Headers dial(Headers toHost) {
+            return toHost;
+        }
+
+        default byte[] hostKey(byte[] toDialer) {
+            return toDialer;
+        }
+
+        /** @return an empty payload is not delivered */
+        default ByteString payload(boolean fromDialer, ByteString body) {
+            return body;
+        }
+    }
+
+    volatile Tampering tampering = new Tampering() {};
+
     final List<Channel> channels = new CopyOnWriteArrayList<>();
     final List<Hello> hellos = new CopyOnWriteArrayList<>();
     final List<Message> data = new CopyOnWriteArrayList<>();
@@ -78,7 +96,7 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
     private final Map<End, End> joined = new ConcurrentHashMap<>();
     private final Map<CircuitOf, End> circuits = new ConcurrentHashMap<>();
     private final Set<String> hostsThatEndCircuits = ConcurrentHashMap.newKeySet();
-    private final Map<String, byte[]> hostKeys = new ConcurrentHashMap<>();
+    final Map<String, byte[]> hostKeys = new ConcurrentHashMap<>();
     private final AtomicInteger lastChild = new AtomicInteger(0x7fffffff);
     private final SharedTlsListener listener;
 
@@ -144,7 +162,7 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
             case EdgeContentType.UNBIND -> hosts.values().remove(from);
             case EdgeContentType.DATA -> {
                 data.add(message);
-                forward(joined.get(from), message);
+                forward(joined.get(from), message, message.body().isEmpty() ? message.body() : tampering.payload(from.id() >= 0, message.body()));
             }
             case EdgeContentType.XG_PAYLOAD, EdgeContentType.XG_ACKNOWLEDGEMENT, EdgeContentType.XG_CLOSE ->
                 onCircuit(channel, message);
@@ -222,7 +240,7 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
                 .string(EdgeHeader.CIRCUIT_ID, "circuit-" + child)
                 .string(EdgeHeader.DIALER_IDENTITY_ID, "client-id")
                 .string(EdgeHeader.DIALER_IDENTITY_NAME, "client");
-        copy(connect.headers(), dial, EdgeHeader.PUBLIC_KEY, EdgeHeader.CALLER_ID, EdgeHeader.APP_DATA);
+        copy(connect.headers(), dial, EdgeHeader.PUBLIC_KEY, EdgeHeader.CALLER_ID, EdgeHeader.APP_DATA, EdgeHeader.CONNECTION_MARKER);
         End hostEnd = new End(host.channel(), child);
         boolean endsInSdks = letsCircuitsEndInSdks
                 && hostsThatEndCircuits.contains(service)
@@ -237,7 +255,7 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
         host.channel()
                 .request(
                         Lane.HIGH,
-                        Message.of(EdgeContentType.DIAL, dial.build(), "Bind:id-of-" + service),
+                        Message.of(EdgeContentType.DIAL, tampering.dial(dial.build()), "Bind:id-of-" + service),
                         Duration.ofSeconds(5))
                 .whenComplete(
                         (answer, failure) -> dialed(dialer, hostEnd, connect, service, endsInSdks, answer, failure));
@@ -264,9 +282,9 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
         if (endsInSdks) {
             headers.bool(EdgeHeader.USE_XGRESS_TO_SDK, true);
         }
-        byte[] key = hostKeys.get(service);
+        byte[] key = answer.headers().bytes(EdgeHeader.PUBLIC_KEY).orElse(hostKeys.get(service));
         if (key != null && !withholdHostKey) {
-            headers.bytes(EdgeHeader.PUBLIC_KEY, key);
+            headers.bytes(EdgeHeader.PUBLIC_KEY, tampering.hostKey(key));
         }
         dialer.channel()
                 .reply(
@@ -304,14 +322,14 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
         host.channel().send(Lane.HIGH, Message.of(EdgeContentType.BIND_SUCCESS, headers, ByteString.emptyByteString()));
     }
 
-    private void forward(@Nullable End to, Message message) {
+    private void forward(@Nullable End to, Message message, ByteString body) {
         if (to == null) {
             return;
         }
         Headers.Builder headers = Headers.builder().int32(EdgeHeader.CONN_ID, to.id());
         copy(message.headers(), headers, EdgeHeader.FLAGS);
         // Buffers without a limit instead of slowing its sender.
-        offer(to, Message.of(EdgeContentType.DATA, headers.build(), message.body()));
+        offer(to, Message.of(EdgeContentType.DATA, headers.build(), body));
     }
 
     private void offer(End to, Message message) {
