@@ -21,6 +21,7 @@ import io.zitipekko.sdk.login.SecondTokens;
 import io.zitipekko.sdk.login.TimedCodes;
 import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.sdk.session.IdentityRenewal;
+import io.zitipekko.sdk.session.PeerQueries;
 import io.zitipekko.sdk.session.RenewedCertificates;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.SessionListener;
@@ -34,6 +35,8 @@ import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
+import io.zitipekko.transport.verified.HostingEnd;
+import io.zitipekko.transport.verified.LocalEnd;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -79,6 +82,7 @@ public final class ZitiContext {
     private final ServiceCatalog catalog;
     private final PostureReporter posture;
     private final Dialer dialer;
+    private final HostingEnd dialers;
     private final Watches watches;
     private final ControllerClient client;
     private final Consumer<List<URI>> controllers;
@@ -113,7 +117,9 @@ public final class ZitiContext {
                 new Session());
         this.catalog = new ServiceCatalog(client, keeper, channels.peers()::routers);
         this.posture = new PostureReporter(system, client, keeper, codes, options.clock());
-        this.dialer = new Dialer(keeper, catalog, channels, posture);
+        LocalEnd local = PeerQueries.localEnd(system, client, keeper);
+        this.dialer = new Dialer(keeper, catalog, channels, posture, local);
+        this.dialers = new HostingEnd(local);
         this.watches = new Watches(system, keeper, catalog, channels);
         channels.peers().controllers(client.controllers());
     }
@@ -582,7 +588,7 @@ public final class ZitiContext {
      */
     public Source<IncomingConnection, CompletionStage<ServiceBinding>> bind(String service, BindOptions bindOptions) {
         return Source.fromGraph(new IncomingConnections(
-                        system, options, keeper, catalog, channels, service, bindOptions, posture))
+                        system, options, keeper, catalog, channels, service, bindOptions, posture, dialers))
                 .mapMaterializedValue(bound -> {
                     bound.thenAccept(this::remember);
                     return bound;

@@ -86,6 +86,13 @@ final class FakeController implements AutoCloseable {
     /** Other controllers of the network. */
     final List<URI> others = new CopyOnWriteArrayList<>();
 
+    /** Whether it knows verified connections, and then who may dial and bind, by certificate. */
+    volatile boolean verifies;
+
+    final Map<X509Certificate, String> peers = new ConcurrentHashMap<>();
+    /** Whether services have a config that requires verification. */
+    volatile boolean requiresVerification;
+
     private final TestKeys keys;
     private final HttpsServer server;
 
@@ -283,6 +290,18 @@ final class FakeController implements AutoCloseable {
             default -> {
                 if (call.matches("GET /services/.*/edge-routers")) {
                     data(exchange, 200, "{\"edgeRouters\":" + routers() + "}");
+                } else if (verifies && call.matches("POST /services/.*/verify-peer")) {
+                    String name = peers.get(Pem.certificates(
+                                    JSON.readTree(body).path("certificate").asText())
+                            .get(0));
+                    data(
+                            exchange,
+                            200,
+                            JSON.createObjectNode()
+                                    .put("allowed", name != null)
+                                    .put("identityId", "id-of-" + name)
+                                    .put("identityName", name)
+                                    .toString());
                 } else {
                     reply(exchange, 404, "{\"error\":{\"code\":\"NOT_FOUND\",\"message\":\"nothing here\"}}");
                 }
@@ -300,12 +319,16 @@ final class FakeController implements AutoCloseable {
 
     private void services(HttpExchange exchange) throws IOException {
         String query = exchange.getRequestURI().getQuery();
+        String config =
+                requiresVerification && query.contains("configTypes=verified.v1") ? "{\"verified.v1\":{}}" : "{}";
         StringBuilder list = new StringBuilder("[");
         services.forEach((name, encrypted) -> {
             if (!query.contains("filter=") || query.contains("\"" + name + "\"")) {
                 list.append(list.length() == 1 ? "" : ",")
                         .append("{\"id\":\"" + id(name) + "\",\"name\":\"" + name + "\",\"encryptionRequired\":"
-                                + encrypted + ",\"permissions\":" + permissions + ",\"config\":{},\"postureQueries\":"
+                                + encrypted + ",\"permissions\":" + permissions
+                                + (verifies ? ",\"verifiable\":true" : "") + ",\"config\":" + config
+                                + ",\"postureQueries\":"
                                 + postureQueries + "}");
             }
         });

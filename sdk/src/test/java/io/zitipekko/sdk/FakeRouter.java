@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * ask for it. Records the data, and fails in various ways if a test asks for it.
  */
 final class FakeRouter implements ChannelAcceptor, AutoCloseable {
-    private record End(Channel channel, int id) {}
+    record End(Channel channel, int id) {}
 
     private record CircuitOf(Channel channel, String circuit) {}
 
@@ -90,6 +90,7 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
     /** Whether the payloads of circuits are lost on their way. */
     volatile boolean losesPayloads;
 
+    private volatile @Nullable Message lastDial;
     private long lineFreeAt = System.nanoTime();
 
     private final Map<End, ConcurrentLinkedQueue<Message>> backlog = new ConcurrentHashMap<>();
@@ -162,7 +163,10 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
             case EdgeContentType.UNBIND -> hosts.values().remove(from);
             case EdgeContentType.DATA -> {
                 data.add(message);
-                forward(joined.get(from), message, message.body().isEmpty() ? message.body() : tampering.payload(from.id() >= 0, message.body()));
+                forward(
+                        joined.get(from),
+                        message,
+                        message.body().isEmpty() ? message.body() : tampering.payload(from.id() >= 0, message.body()));
             }
             case EdgeContentType.XG_PAYLOAD, EdgeContentType.XG_ACKNOWLEDGEMENT, EdgeContentType.XG_CLOSE ->
                 onCircuit(channel, message);
@@ -240,7 +244,13 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
                 .string(EdgeHeader.CIRCUIT_ID, "circuit-" + child)
                 .string(EdgeHeader.DIALER_IDENTITY_ID, "client-id")
                 .string(EdgeHeader.DIALER_IDENTITY_NAME, "client");
-        copy(connect.headers(), dial, EdgeHeader.PUBLIC_KEY, EdgeHeader.CALLER_ID, EdgeHeader.APP_DATA, EdgeHeader.CONNECTION_MARKER);
+        copy(
+                connect.headers(),
+                dial,
+                EdgeHeader.PUBLIC_KEY,
+                EdgeHeader.CALLER_ID,
+                EdgeHeader.APP_DATA,
+                EdgeHeader.CONNECTION_MARKER);
         End hostEnd = new End(host.channel(), child);
         boolean endsInSdks = letsCircuitsEndInSdks
                 && hostsThatEndCircuits.contains(service)
@@ -252,11 +262,10 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
         }
         joined.put(dialer, hostEnd);
         joined.put(hostEnd, dialer);
+        Message toHost = Message.of(EdgeContentType.DIAL, tampering.dial(dial.build()), "Bind:id-of-" + service);
+        lastDial = toHost;
         host.channel()
-                .request(
-                        Lane.HIGH,
-                        Message.of(EdgeContentType.DIAL, tampering.dial(dial.build()), "Bind:id-of-" + service),
-                        Duration.ofSeconds(5))
+                .request(Lane.HIGH, toHost, Duration.ofSeconds(5))
                 .whenComplete(
                         (answer, failure) -> dialed(dialer, hostEnd, connect, service, endsInSdks, answer, failure));
     }
@@ -349,6 +358,17 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
             }
         }
         to.channel().whenWritable(Lane.DEFAULT, () -> flush(to, queue));
+    }
+
+    /** Sends the last Dial to the host again, and then these payloads. Completes with the connection's id. */
+    CompletionStage<Integer> replayDial(String service, List<ByteString> payloads) {
+        End end = new End(hosts.get(service).channel(), lastChild.incrementAndGet());
+        Message dial = lastDial.withHeaders(lastDial.headers().withInt32(EdgeHeader.ROUTER_PROVIDED_CONN_ID, end.id()));
+        return end.channel().request(Lane.HIGH, dial, Duration.ofSeconds(30)).thenApply(answer -> {
+            payloads.forEach(
+                    payload -> forward(end, Message.of(EdgeContentType.DATA, Headers.EMPTY, payload), payload));
+            return end.id();
+        });
     }
 
     /** Number of messages that wait for slow readers. */

@@ -1,24 +1,43 @@
 package io.zitipekko.sdk;
 
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeEach;
-import io.zitipekko.sdk.host.BindOptions;
-import org.apache.pekko.util.ByteString;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.apache.pekko.stream.javadsl.Flow;
-import java.util.List;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.sdk.dial.OutgoingConnection;
+import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.IncomingConnection;
+import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pki.AlternativeNames;
+import io.zitipekko.transport.pki.CertificateSubject;
+import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.secret.KeyExchange;
+import io.zitipekko.transport.verified.VerifiedPeer;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two SDKs, and between them a router that the test controls. */
 class HostileRouterTest {
@@ -26,10 +45,13 @@ class HostileRouterTest {
     private static final ActorTestKit KIT = ActorTestKit.create();
     private static final TestKeys KEYS = new TestKeys();
 
+    private static final DialOptions VERIFIED = DialOptions.DEFAULTS.withVerified(true);
+
     private final List<ZitiContext> contexts = new ArrayList<>();
     private final List<IncomingConnection> accepted = new CopyOnWriteArrayList<>();
     private FakeController controller;
     private FakeRouter router;
+    private OutgoingConnection dialed;
 
     @BeforeEach
     void startNetwork() throws Exception {
@@ -62,6 +84,273 @@ class HostileRouterTest {
         assertThat(swap.read()).isEqualTo(SECRET + SECRET);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theEndsLearnWhoTheOtherIsFromTheProof(boolean ownFlowControl) {
+        router.letsCircuitsEndInSdks = ownFlowControl;
+        controller.requiresVerification = true;
+        host(identity("server"), BindOptions.DEFAULTS);
+        ZitiContext alice = identity("alice");
+
+        for (int dial = 0; dial < 2; dial++) {
+            assertThat(echo(alice, DialOptions.DEFAULTS)).isEqualTo(SECRET);
+
+            assertThat(dialed.verifiedHost()).contains(new VerifiedPeer("id-of-server", "server"));
+            assertThat(dialed.ownFlowControl()).isEqualTo(ownFlowControl);
+            assertThat(accepted.get(dial).verifiedDialer()).contains(new VerifiedPeer("id-of-alice", "alice"));
+            assertThat(accepted.get(dial).dialerIdentityName())
+                    .as("the router says 'client'")
+                    .contains("alice");
+        }
+    }
+
+    @Test
+    void aLaterDialNeedsNoHandshakeAndNoController() {
+        host(identity("server"), BindOptions.DEFAULTS);
+        ZitiContext alice = identity("alice");
+        echo(alice, VERIFIED);
+        router.data.clear();
+
+        echo(alice, VERIFIED);
+
+        assertThat(router.data)
+                .extracting(message -> message.body().size())
+                .containsOnly(24, SECRET.length() + 17, 17, 0);
+        assertThat(controller.requests)
+                .filteredOn(call -> call.endsWith("verify-peer"))
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dialer", "host", "service"})
+    void theSameSwapGetsNothingIfVerificationIsRequired(String by) {
+        controller.requiresVerification = by.equals("service");
+        host(identity("server"), BindOptions.DEFAULTS.withVerified(by.equals("host")));
+        KeySwap swap = new KeySwap(router.hostKeys.get("echo"));
+        router.tampering = swap;
+
+        assertThatThrownBy(() -> echo(identity("alice"), DialOptions.DEFAULTS.withVerified(by.equals("dialer"))))
+                .hasMessageContaining("a verified connection is required");
+
+        assertThat(swap.read()).isEmpty();
+        // A host that requires nothing cannot tell the router from an old client.
+        await().until(() -> accepted.size() == (by.equals("dialer") ? 1 : 0));
+    }
+
+    @Test
+    void aRouterCannotBeAnEndWithItsOwnCertificate() {
+        host(identity("server"), BindOptions.DEFAULTS);
+
+        assertThatThrownBy(() -> echo(connect(), VERIFIED)).hasMessageContaining("no identity that may dial");
+        assertThat(accepted).isEmpty();
+
+        host(connect(), BindOptions.DEFAULTS);
+
+        assertThatThrownBy(() -> echo(identity("alice"), VERIFIED)).hasMessageContaining("no identity that may bind");
+        assertThat(router.data)
+                .as("encrypted data")
+                .noneMatch(message -> message.body().size() == SECRET.length() + 17);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {EdgeHeader.APP_DATA, EdgeHeader.PUBLIC_KEY})
+    void anAlteredDialReachesNoApplication(int header) {
+        host(identity("server"), BindOptions.DEFAULTS);
+        ZitiContext known = identity("alice");
+        echo(known, VERIFIED);
+        router.tampering = new FakeRouter.Tampering() {
+            @Override
+            public Headers dial(Headers toHost) {
+                return toHost.toBuilder()
+                        .bytes(header, KeyExchange.generate().publicKey())
+                        .build();
+            }
+        };
+
+        for (ZitiContext dialer : List.of(known, identity("bob"))) {
+            assertThatThrownBy(() -> echo(dialer, VERIFIED)).hasMessageContaining("verification failed");
+        }
+        assertThat(accepted).hasSize(1);
+    }
+
+    @Test
+    void aDialDoesNotReachAnotherInstanceOrService() {
+        controller.services.put("other", true);
+        ZitiContext server = identity("server");
+        host(server, BindOptions.DEFAULTS.withInstance("a"));
+        router.hosts.put("other", router.hosts.get("echo"));
+        ZitiContext alice = identity("alice");
+
+        assertThatThrownBy(() -> echo(alice, VERIFIED.withInstance("b"))).hasMessageContaining("verification failed");
+        assertThatThrownBy(() -> echo(alice, "other", VERIFIED.withInstance("a")))
+                .hasMessageContaining("verification failed");
+        assertThat(accepted).isEmpty();
+        assertThat(echo(alice, VERIFIED.withInstance("a"))).isEqualTo(SECRET);
+    }
+
+    @Test
+    void aReplayedDialReachesNoApplication() {
+        host(identity("server"), BindOptions.DEFAULTS.withVerified(true));
+        ZitiContext alice = identity("alice");
+        List<ByteString> recorded = new CopyOnWriteArrayList<>();
+        router.tampering = new FakeRouter.Tampering() {
+            @Override
+            public ByteString payload(boolean fromDialer, ByteString body) {
+                if (fromDialer) {
+                    recorded.add(body);
+                }
+                return body;
+            }
+        };
+
+        for (int dials = 1; dials <= 2; dials++) {
+            recorded.clear();
+            echo(alice, VERIFIED);
+            int replayed = get(router.replayDial("echo", List.copyOf(recorded)));
+
+            await().until(() -> router.closes.stream()
+                    .anyMatch(close -> close.headers().int32(EdgeHeader.CONN_ID).orElse(0) == replayed));
+            assertThat(accepted).hasSize(dials);
+        }
+    }
+
+    @Test
+    void aReplayedAnswerIsRefused() {
+        host(identity("server"), BindOptions.DEFAULTS);
+        ZitiContext alice = identity("alice");
+        echo(alice, VERIFIED);
+        List<byte[]> answers = new CopyOnWriteArrayList<>();
+        router.tampering = new FakeRouter.Tampering() {
+            @Override
+            public byte[] hostKey(byte[] toDialer) {
+                answers.add(toDialer);
+                return answers.get(0);
+            }
+        };
+        echo(alice, VERIFIED);
+
+        assertThatThrownBy(() -> echo(alice, VERIFIED)).hasMessageContaining("not genuine");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReflectedHandshakeFails(boolean toHost) {
+        host(identity("server"), BindOptions.DEFAULTS);
+        router.tampering = new FakeRouter.Tampering() {
+            private volatile ByteString own = ByteString.emptyByteString();
+
+            @Override
+            public byte[] hostKey(byte[] toDialer) {
+                own = ByteString.fromArray(toDialer);
+                return toDialer;
+            }
+
+            @Override
+            public ByteString payload(boolean fromDialer, ByteString body) {
+                if (fromDialer && !toHost) {
+                    own = body;
+                }
+                return fromDialer == toHost ? own : body;
+            }
+        };
+
+        assertThatThrownBy(() -> echo(identity("alice"), VERIFIED)).hasMessageContaining("verification failed");
+        assertThat(accepted).hasSizeLessThanOrEqualTo(toHost ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRouterThatDropsTheAnswerLeavesAClassicConnectionOrNone(boolean required) {
+        host(identity("server"), BindOptions.DEFAULTS.withVerified(required));
+        ZitiContext alice = identity("alice");
+        router.tampering = new FakeRouter.Tampering() {
+            @Override
+            public byte[] hostKey(byte[] toDialer) {
+                return router.hostKeys.get("echo");
+            }
+        };
+
+        if (required) {
+            assertThatThrownBy(() -> echo(alice, DialOptions.DEFAULTS)).isInstanceOf(CompletionException.class);
+            assertThat(accepted).isEmpty();
+        } else {
+            assertThat(echo(alice, DialOptions.DEFAULTS) + echo(alice, DialOptions.DEFAULTS))
+                    .isEqualTo(SECRET + SECRET);
+            assertThat(accepted).extracting(IncomingConnection::verifiedDialer).containsOnly(Optional.empty());
+        }
+    }
+
+    @Test
+    void aStreamThatTheRouterCutsShortFails() {
+        host(identity("server"), BindOptions.DEFAULTS);
+        router.tampering = new FakeRouter.Tampering() {
+            @Override
+            public ByteString payload(boolean fromDialer, ByteString body) {
+                return !fromDialer && body.size() == 17 ? ByteString.emptyByteString() : body;
+            }
+        };
+
+        assertThatThrownBy(() -> echo(identity("alice"), VERIFIED)).hasMessageContaining("data may be missing");
+    }
+
+    @Test
+    void aDialerCanPinItsHost() {
+        host(identity("server"), BindOptions.DEFAULTS);
+        ZitiContext alice = identity("alice");
+
+        assertThatThrownBy(() -> echo(alice, DialOptions.DEFAULTS.withHost("vault")))
+                .hasMessageContaining("the host is identity 'server' (expected: 'vault')");
+        assertThat(echo(alice, DialOptions.DEFAULTS.withHost("server"))).isEqualTo(SECRET);
+    }
+
+    @Test
+    void aRequirementEncryptsAServiceWithoutEncryption() {
+        controller.services.put("echo", false);
+        host(identity("server"), BindOptions.DEFAULTS);
+
+        assertThat(echo(identity("alice"), VERIFIED)).isEqualTo(SECRET);
+
+        assertThat(router.data).noneMatch(message -> message.bodyText().contains(SECRET));
+    }
+
+    @Test
+    void withoutAControllerThatVerifiesOnlyARequirementFails() {
+        host(identity("server"), BindOptions.DEFAULTS);
+        ZitiContext alice = identity("alice");
+        get(alice.knownService("echo"));
+        controller.verifies = false;
+
+        assertThat(echo(alice, DialOptions.DEFAULTS)).isEqualTo(SECRET);
+        assertThat(dialed.verifiedHost()).isEmpty();
+        assertThatThrownBy(() -> echo(alice, VERIFIED)).hasMessageContaining("no controller has confirmed the host");
+    }
+
+    @Test
+    void aHostsRefusalAfterAHandshakeIsRepeatedWhereTheControllerSeesIt() {
+        get(identity("server")
+                .bind("echo", BindOptions.DEFAULTS.withDecidesItself(true))
+                .to(Sink.foreach(connection -> connection.refuse("the server is down")))
+                .run(KIT.system()));
+
+        assertThatThrownBy(() -> echo(identity("alice"), VERIFIED))
+                .hasMessageContaining("refused: host: the server is down");
+    }
+
+    /** An identity that the controller lets dial and bind. */
+    private ZitiContext identity(String name) {
+        KeyPair pair = KeyPairs.p256();
+        X509Certificate leaf = KEYS.authority.issueClient(
+                CertificateSubject.of(name, pair.getPublic(), AlternativeNames.NONE), Duration.ofDays(1));
+        controller.verifies = true;
+        controller.peers.put(leaf, name);
+        return connect(new ZitiIdentityFile(
+                List.of(controller.uri()),
+                List.of(),
+                "pem:" + Pem.write(leaf),
+                "pem:" + Pem.write(pair.getPrivate()),
+                "pem:" + Pem.write(KEYS.authority.chain())));
+    }
+
     private ZitiContext connect() {
         return connect(KEYS.clientFile(controller.uri()));
     }
@@ -82,10 +371,16 @@ class HostileRouterTest {
     }
 
     private String echo(ZitiContext dialer, DialOptions options) {
-        return get(Source.single(ByteString.fromString(SECRET))
-                        .via(dialer.outgoingConnection("echo", options))
-                        .runWith(Sink.fold(ByteString.emptyByteString(), ByteString::concat), KIT.system()))
-                .utf8String();
+        return echo(dialer, "echo", options);
+    }
+
+    private String echo(ZitiContext dialer, String service, DialOptions options) {
+        var run = Source.single(ByteString.fromString(SECRET))
+                .viaMat(dialer.outgoingConnection(service, options), Keep.right())
+                .toMat(Sink.fold(ByteString.emptyByteString(), ByteString::concat), Keep.both())
+                .run(KIT.system());
+        dialed = get(run.first());
+        return get(run.second()).utf8String();
     }
 
     private static <T> T get(CompletionStage<T> stage) {

@@ -1,13 +1,13 @@
 package io.zitipekko.sdk;
 
-import org.apache.pekko.util.ByteString;
+import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeHeader;
-import java.util.HashMap;
 import io.zitipekko.transport.secret.KeyExchange;
-import java.util.Map;
 import io.zitipekko.transport.secret.SecretStream;
 import io.zitipekko.transport.secret.SessionKeys;
-import io.zitipekko.transport.channel.message.Headers;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.pekko.util.ByteString;
 
 /** A router that puts its own public key in place of both ends' keys, and then decrypts and encrypts each payload. */
 final class KeySwap implements FakeRouter.Tampering {
@@ -29,7 +29,10 @@ final class KeySwap implements FakeRouter.Tampering {
     @Override
     public synchronized Headers dial(Headers toHost) {
         keys.put(true, own.asHost(toHost.bytes(EdgeHeader.PUBLIC_KEY).orElseThrow()));
-        return toHost.toBuilder().bytes(EdgeHeader.PUBLIC_KEY, own.publicKey()).string(EdgeHeader.CONNECTION_MARKER, "classic").build();
+        return toHost.toBuilder()
+                .bytes(EdgeHeader.PUBLIC_KEY, own.publicKey())
+                .string(EdgeHeader.CONNECTION_MARKER, "classic")
+                .build();
     }
 
     @Override

@@ -31,15 +31,18 @@ import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import io.zitipekko.api.query.Query;
 import io.zitipekko.api.query.SymbolTable;
+import io.zitipekko.transport.verified.PeerQuery;
 import java.util.AbstractCollection;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The services that the caller may dial or bind. Administrators get no other services, either (protocol/05 sections 8.3 to 8.5). */
 final class ServiceRoutes {
@@ -73,6 +76,36 @@ final class ServiceRoutes {
         routes.get("services/{id}", Access.AUTHENTICATED, ApiHandler.direct(this::detail));
         routes.get("services/{id}/terminators", Access.AUTHENTICATED, ApiHandler.direct(this::terminators));
         routes.get("services/{id}/edge-routers", Access.AUTHENTICATED, this::routers);
+        routes.post("services/{id}/verify-peer", Access.AUTHENTICATED, this::verifyPeer);
+    }
+
+    /** @param type what the peer does: {@code Bind} or {@code Dial} */
+    record PeerBody(@Nullable String type, @Nullable String certificate) {}
+
+    /** Our own operation (protocol/02 section 15.8). */
+    private CompletionStage<ApiResponse> verifyPeer(RequestContext request) {
+        PeerBody body = request.jsonAs(PeerBody.class);
+        boolean hosts = "Bind".equals(body.type());
+        if (!hosts && !"Dial".equals(body.type())) {
+            throw ApiErrors.couldNotValidate("type", "expected Bind or Dial", String.valueOf(body.type()));
+        }
+        PeerQuery query;
+        try {
+            query = PeerQuery.of(request.variable("id"), hosts, Objects.requireNonNullElse(body.certificate(), ""));
+        } catch (IllegalArgumentException e) {
+            throw ApiErrors.couldNotValidate("certificate", String.valueOf(e.getMessage()), "");
+        }
+        if (!context.sessions()
+                .peers()
+                .mayAsk(context.session(request).identity().id(), query)) {
+            throw ClientContext.notFound("service", query.serviceId());
+        }
+        return context.sessions().peers().find(query).thenApply(peer -> {
+            ObjectNode out = Json.object().put("allowed", peer.isPresent());
+            peer.ifPresent(
+                    known -> out.put("identityId", known.identityId()).put("identityName", known.identityName()));
+            return ApiResponse.ok(out);
+        });
     }
 
     private ApiResponse list(RequestContext request) {

@@ -4,10 +4,12 @@ import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.sdk.device.Posture;
 import io.zitipekko.sdk.dial.Dialer;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.login.LoginKind;
 import io.zitipekko.sdk.session.ControllerClient;
+import io.zitipekko.sdk.session.PeerQueries;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.identity.Identity;
@@ -41,7 +43,12 @@ final class TwoCertificates {
                 logsIn.anchors(),
                 options,
                 channels::retireOthersThan);
-        dialer = new Dialer(keeper, new ServiceCatalog(client, keeper), channels);
+        dialer = new Dialer(
+                keeper,
+                new ServiceCatalog(client, keeper),
+                channels,
+                Posture.SILENT,
+                PeerQueries.localEnd(system, client, keeper));
     }
 
     /** The API session. Opened when first needed. */

@@ -2,6 +2,7 @@ package io.zitipekko.sdk.auth;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.sdk.posture.PostureQuery;
+import io.zitipekko.transport.verified.Verification;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param permissions {@code Dial}, {@code Bind} or both
  * @param config the service's configs by the name of their config type
  * @param postureQueries the service's posture checks
+ * @param verifiable whether the controller can tell the ends of a connection who the other is
  */
 public record ServiceDetail(
         String id,
@@ -22,11 +24,23 @@ public record ServiceDetail(
         boolean encryptionRequired,
         Set<String> permissions,
         Map<String, JsonNode> config,
-        List<PostureQuery> postureQueries) {
+        List<PostureQuery> postureQueries,
+        boolean verifiable) {
     public ServiceDetail {
         permissions = Set.copyOf(permissions);
         config = Map.copyOf(config);
         postureQueries = List.copyOf(postureQueries);
+    }
+
+    /** A service of a controller that knows no verified connections. */
+    public ServiceDetail(
+            String id,
+            String name,
+            boolean encryptionRequired,
+            Set<String> permissions,
+            Map<String, JsonNode> config,
+            List<PostureQuery> postureQueries) {
+        this(id, name, encryptionRequired, permissions, config, postureQueries, false);
     }
 
     /** A service without posture checks. */
@@ -47,7 +61,13 @@ public record ServiceDetail(
                 data.path("encryptionRequired").asBoolean(true),
                 permissions,
                 config,
-                PostureQuery.listOf(data.path("postureQueries")));
+                PostureQuery.listOf(data.path("postureQueries")),
+                data.path("verifiable").asBoolean(false));
+    }
+
+    /** Whether both ends of each connection must prove their identity: the service has a config {@code verified.v1}. */
+    public boolean requiresVerification() {
+        return config.containsKey(Verification.CONFIG_TYPE);
     }
 
     /** Whether a policy allows this identity to dial the service. */

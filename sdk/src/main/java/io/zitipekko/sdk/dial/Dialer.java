@@ -1,7 +1,5 @@
 package io.zitipekko.sdk.dial;
 
-import io.opentelemetry.api.trace.SpanContext;
-import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiException;
@@ -9,32 +7,19 @@ import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.device.Posture;
-import io.zitipekko.sdk.edge.CircuitConnection;
-import io.zitipekko.sdk.edge.ConnId;
-import io.zitipekko.sdk.edge.DataConnection;
+import io.zitipekko.sdk.dial.Connect.Dialed;
 import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.edge.EdgeChannels;
-import io.zitipekko.sdk.edge.EdgeConnection;
 import io.zitipekko.sdk.edge.EdgeConnectionFlow;
 import io.zitipekko.sdk.edge.Framing;
-import io.zitipekko.sdk.edge.OpenConnection;
-import io.zitipekko.sdk.edge.Refusals;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.ServiceSession;
 import io.zitipekko.sdk.session.SessionRefresher;
-import io.zitipekko.transport.channel.Message;
-import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeErrorCode;
-import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.secret.KeyExchange;
-import io.zitipekko.transport.trace.Span;
-import io.zitipekko.transport.trace.TraceHeader;
-import io.zitipekko.transport.xgress.CircuitId;
-import io.zitipekko.transport.xgress.end.CircuitEnd;
-import java.security.SecureRandom;
-import java.util.Base64;
+import io.zitipekko.transport.verified.DialingEnd;
+import io.zitipekko.transport.verified.LocalEnd;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +28,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Dials services (protocol/02 sections 8.2 and 8.4). Sends the answers to posture checks, chooses the best router,
@@ -53,30 +37,24 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Dialer {
-    private static final SecureRandom RANDOM = new SecureRandom();
     /** Routers receive new policies and posture data with a short delay. */
     private static final Executor A_MOMENT_LATER = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
-
-    private record Dialed(OutgoingConnection connection, OpenConnection open, EdgeChannel channel) {}
 
     /**
      * @param session permission to dial; empty when the router checks the permission itself
      * @param guessed whether it is unknown if the service allows the router
      */
-    private record Route(
-            EdgeChannel channel, ApiSession apiSession, Optional<ServiceSession> session, boolean guessed) {}
+    record Route(EdgeChannel channel, ApiSession apiSession, Optional<ServiceSession> session, boolean guessed) {}
 
     private final SessionRefresher keeper;
     private final ServiceCatalog catalog;
     private final EdgeChannels channels;
     private final Posture posture;
+    private final DialingEnd exchanges;
 
-    /** Creates a dialer that answers no posture checks. */
-    public Dialer(SessionRefresher keeper, ServiceCatalog catalog, EdgeChannels channels) {
-        this(keeper, catalog, channels, Posture.SILENT);
-    }
-
-    public Dialer(SessionRefresher keeper, ServiceCatalog catalog, EdgeChannels channels, Posture posture) {
+    public Dialer(
+            SessionRefresher keeper, ServiceCatalog catalog, EdgeChannels channels, Posture posture, LocalEnd local) {
+        this.exchanges = new DialingEnd(local);
         this.keeper = keeper;
         this.catalog = catalog;
         this.channels = channels;
@@ -275,142 +253,13 @@ public final class Dialer {
     }
 
     private CompletionStage<Dialed> connect(Route way, ServiceDetail service, DialOptions options) {
-        EdgeChannel channel = way.channel();
-        String what = "dial of service '" + service.name() + "' through router '" + channel.router() + "'";
-        KeyExchange keys = service.encryptionRequired() ? KeyExchange.generate() : null;
-        DataConnection connection = channel.register(id -> new DataConnection(
-                channel,
-                id,
-                "connection to service '" + service.name() + "' through router '" + channel.router() + "'"));
-        Span span = channels.tracer()
-                .start("dial", SpanKind.CLIENT, SpanContext.getInvalid())
-                .with("ziti.service", service.name());
-        Message connect = connectMessage(connection.id(), way, service, options, keys, span);
-        return channel.request(connect, options.timeout()).handle((reply, failure) -> {
-            span.end(
-                    failure != null
-                            ? String.valueOf(failure.getMessage())
-                            : reply.contentType() == EdgeContentType.STATE_CONNECTED ? null : reply.bodyText());
-            try {
-                if (failure != null) {
-                    Throwable cause = ZitiException.unwrapped(failure);
-                    connection.close("dial canceled");
-                    if (channel.isClosed()) {
-                        // The channel was lost, perhaps before this dial, so another channel may work. A router also
-                        // closes the channel without a message when it does not know the API session
-                        // (protocol/02 section 4.3).
-                        throw ZitiException.refused(
-                                what + " failed, the router closed the connection: " + cause.getMessage(),
-                                null,
-                                RetryHint.START_OVER);
+        return new Connect(way, service, options, exchanges, channels.tracer())
+                .run()
+                .thenApply(dialed -> {
+                    if (dialed.connection().verifiedHost().isEmpty()) {
+                        catalog.recheck(service);
                     }
-                    throw new ZitiException(what + " failed: " + cause.getMessage(), cause);
-                }
-                return established(connection, channel, service, reply, what, keys);
-            } finally {
-                if (keys != null) {
-                    keys.close();
-                }
-            }
-        });
-    }
-
-    private static Dialed established(
-            DataConnection dialed,
-            EdgeChannel channel,
-            ServiceDetail service,
-            Message reply,
-            String what,
-            @Nullable KeyExchange keys) {
-        if (reply.contentType() != EdgeContentType.STATE_CONNECTED) {
-            channel.unregister(dialed.id());
-            if (reply.contentType() == EdgeContentType.STATE_CLOSED) {
-                throw Refusals.of(what, reply);
-            }
-            throw new ZitiException(what + ": response of type " + reply.contentType() + " (expected: StateConnected)");
-        }
-        Headers headers = reply.headers();
-        EdgeConnection connection = connection(dialed, channel, headers, what);
-        OutgoingConnection info = new OutgoingConnection(
-                service.name(),
-                channel.router(),
-                headers.string(EdgeHeader.CIRCUIT_ID).orElse(""),
-                keys != null,
-                connection instanceof CircuitConnection);
-        if (keys == null) {
-            return new Dialed(info, new OpenConnection(connection, null), channel);
-        }
-        byte[] hostKey = headers.bytes(EdgeHeader.PUBLIC_KEY).orElse(null);
-        if (hostKey == null) {
-            // Never continue in plain text (protocol/02 section 15.5).
-            connection.close("no public key from the host");
-            throw ZitiException.refused(
-                    what + ": the service requires encryption, but its host sent no public key",
-                    EdgeErrorCode.ENCRYPTION_DATA_MISSING,
-                    RetryHint.DEFAULT);
-        }
-        try {
-            return new Dialed(info, new OpenConnection(connection, keys.asDialer(hostKey)), channel);
-        } catch (RuntimeException e) {
-            connection.close("the host's public key was refused");
-            throw e;
-        }
-    }
-
-    /**
-     * The connection of the kind that the router has chosen. It is the end of a circuit if the dial asked for this and
-     * the router supports it. Otherwise it uses data mode.
-     */
-    private static EdgeConnection connection(
-            DataConnection dialed, EdgeChannel channel, Headers connected, String what) {
-        if (!connected.bool(EdgeHeader.USE_XGRESS_TO_SDK)) {
-            return dialed;
-        }
-        CircuitConnection circuit;
-        try {
-            CircuitId id = new CircuitId(connected.string(EdgeHeader.CIRCUIT_ID).orElse(""));
-            circuit = new CircuitConnection(channel, dialed.id(), dialed.name(), id, CircuitEnd.Side.INITIATOR);
-        } catch (IllegalArgumentException e) {
-            dialed.close("no circuit id");
-            throw new ZitiException(what + ": " + e.getMessage(), e);
-        }
-        if (!dialed.yieldTo(circuit)) {
-            // The connection has already ended. Its stream gets the reason.
-            return dialed;
-        }
-        circuit.start();
-        return circuit;
-    }
-
-    private static Message connectMessage(
-            ConnId id, Route way, ServiceDetail service, DialOptions options, @Nullable KeyExchange keys, Span span) {
-        Headers.Builder headers = Headers.builder()
-                .int32(EdgeHeader.CONN_ID, id.value())
-                .int32(EdgeHeader.SEQ, 0)
-                .string(EdgeHeader.CALLER_ID, way.apiSession().identityName())
-                .string(EdgeHeader.CONNECTION_MARKER, marker())
-                .bool(EdgeHeader.USE_XGRESS_TO_SDK, options.ownFlowControl());
-        TraceHeader.below(span, headers);
-        if (keys != null) {
-            headers.bytes(EdgeHeader.PUBLIC_KEY, keys.publicKey());
-        }
-        options.instance().ifPresent(instance -> headers.string(EdgeHeader.TERMINATOR_IDENTITY, instance));
-        if (!options.appData().isEmpty()) {
-            headers.bytes(EdgeHeader.APP_DATA, options.appData().toArray());
-        }
-        if (way.session().isPresent()) {
-            return Message.of(
-                    EdgeContentType.CONNECT,
-                    headers.build(),
-                    way.session().get().token());
-        }
-        headers.string(EdgeHeader.SERVICE_ID, service.id()).uint8(EdgeHeader.SERVICE_IDENTIFIER_TYPE, 0);
-        return Message.of(EdgeContentType.CONNECT_V2, headers.build(), ByteString.emptyByteString());
-    }
-
-    private static String marker() {
-        byte[] random = new byte[6];
-        RANDOM.nextBytes(random);
-        return Base64.getUrlEncoder().encodeToString(random);
+                    return dialed;
+                });
     }
 }

@@ -8,6 +8,7 @@ import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A connection that carries no data, and asks the hops of its circuit to answer (protocol/02 section 13). Close it after use. */
 public final class RouteTrace implements AutoCloseable {
@@ -25,6 +26,7 @@ public final class RouteTrace implements AutoCloseable {
 
     private final EdgeChannel channel;
     private final OpenConnection open;
+    private final AtomicBoolean closed = new AtomicBoolean();
     private final OutgoingConnection connection;
 
     RouteTrace(EdgeChannel channel, OpenConnection open, OutgoingConnection connection) {
@@ -70,6 +72,8 @@ public final class RouteTrace implements AutoCloseable {
 
     @Override
     public void close() {
-        open.close("");
+        if (closed.compareAndSet(false, true)) {
+            open.close("");
+        }
     }
 }

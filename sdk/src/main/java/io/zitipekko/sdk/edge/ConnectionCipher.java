@@ -3,6 +3,7 @@ package io.zitipekko.sdk.edge;
 import io.zitipekko.transport.secret.SecretStream;
 import io.zitipekko.transport.secret.SecretStreamException;
 import io.zitipekko.transport.secret.SessionKeys;
+import java.util.Optional;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,16 @@ final class ConnectionCipher implements AutoCloseable {
 
     ByteString encrypt(ByteString plain) {
         return encryptor.encrypt(plain);
+    }
+
+    /** The last payload for the peer; empty for a classic connection. */
+    Optional<ByteString> end() {
+        return keys.marksEnd() ? Optional.of(encryptor.end()) : Optional.empty();
+    }
+
+    /** Whether the connection is verified, and the peer's last payload has not arrived. */
+    boolean awaitsEnd() {
+        return keys.marksEnd() && (decryptor == null || !decryptor.hasEnded());
     }
 
     /**

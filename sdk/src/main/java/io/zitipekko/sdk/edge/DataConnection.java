@@ -11,6 +11,8 @@ import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeFlags;
 import io.zitipekko.transport.edge.EdgeHeader;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,8 @@ public final class DataConnection extends EdgeConnection {
     /** Memory counted for each waiting message in addition to its bytes. */
     private static final int MESSAGE_COST = 256;
 
+    private static final int MAX_UNSENT = 8;
+
     private final Channel channel;
     private final LaneShare share;
     private final Headers dataHeaders;
@@ -44,7 +48,9 @@ public final class DataConnection extends EdgeConnection {
     private boolean closedByUs;
     private boolean readWanted;
     private boolean writing;
-    private @Nullable Message unsent;
+    /** Waits for room: one write, a few steps of a verification, and the end. */
+    private List<Message> unsent = List.of();
+
     private @Nullable Listener listener;
     private volatile @Nullable EdgeConnection successor;
 
@@ -165,7 +171,7 @@ public final class DataConnection extends EdgeConnection {
             closedByPeer = true;
             // After the peer's FIN nothing can be missing, whatever the reason of the close.
             arrivals.add(new Arrival.Closed(finished ? null : failure));
-            unsent = null;
+            unsent = List.of();
             resume = takeResume();
         }
         if (resume) {
@@ -240,27 +246,32 @@ public final class DataConnection extends EdgeConnection {
             if (closedByPeer || closedByUs) {
                 return true;
             }
-            if (unsent != null) {
+            if (unsent.size() >= MAX_UNSENT) {
                 throw new IllegalStateException(name() + ": written to before it was writable");
             }
             // Set this before the attempt, because room may appear during it.
-            unsent = message;
-            // The FIN comes last, so no data waits behind it.
-            writing = !message.body().isEmpty();
-            if (share.offer(message)) {
-                unsent = null;
+            boolean first = unsent.isEmpty();
+            unsent = first
+                    ? List.of(message)
+                    : Stream.concat(unsent.stream(), Stream.of(message)).toList();
+            writing = true;
+            if (first && share.offer(message)) {
+                unsent = List.of();
                 writing = false;
             }
-            return unsent == null;
+            return unsent.isEmpty();
         }
     }
 
     private void sendUnsent() {
         synchronized (this) {
-            if (unsent != null && !share.offer(unsent)) {
-                return;
+            while (!unsent.isEmpty()) {
+                List<Message> waiting = unsent;
+                if (!share.offer(waiting.get(0))) {
+                    return;
+                }
+                unsent = List.copyOf(waiting.subList(1, waiting.size()));
             }
-            unsent = null;
         }
         wakeWriter();
     }
@@ -269,13 +280,13 @@ public final class DataConnection extends EdgeConnection {
     public void close(String reason) {
         boolean tell;
         boolean resume;
-        Message last;
+        List<Message> last;
         synchronized (this) {
             tell = !closedByPeer && !closedByUs;
             closedByUs = true;
             arrivals.clear();
             last = unsent;
-            unsent = null;
+            unsent = List.of();
             resume = takeResume();
         }
         edge.unregister(id());
@@ -283,9 +294,7 @@ public final class DataConnection extends EdgeConnection {
             channel.resumeReading();
         }
         if (tell) {
-            if (last != null) {
-                edge.sendInOrder(last);
-            }
+            last.forEach(edge::sendInOrder);
             edge.sendClosed(id(), reason);
         }
     }

@@ -2,6 +2,7 @@ package io.zitipekko.sdk.edge;
 
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.transport.verified.Wire;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +59,43 @@ public abstract sealed class EdgeConnection implements MessageSink permits DataC
     /** The reader wants no more data. It polls only for the end. */
     abstract void discard();
 
-    /** Sends data. When it returns false, wait for {@link Listener#onWritable} before the next call. */
+    /** Sends data. When it returns false, wait for {@link Listener#onWritable} before further data. */
     abstract boolean write(ByteString body);
+
+    /** The connection for a verification. It is used until the stream attaches. */
+    public final Wire wire() {
+        Steps steps = new Steps();
+        attach(steps);
+        return steps;
+    }
+
+    private final class Steps extends Wire implements Listener {
+        @Override
+        protected void send(ByteString payload) {
+            write(payload);
+        }
+
+        @Override
+        protected @Nullable ByteString poll() {
+            Arrival next = EdgeConnection.this.poll();
+            if (next == null || next instanceof Arrival.Data) {
+                return next == null ? null : ((Arrival.Data) next).body();
+            }
+            throw next instanceof Arrival.Closed end && end.failure() != null
+                    ? end.failure()
+                    : new ZitiException("the other end closed the connection");
+        }
+
+        @Override
+        protected void close(String reason) {
+            EdgeConnection.this.close(reason);
+        }
+
+        @Override
+        public void onWritable() {
+            // The few steps need not wait for room.
+        }
+    }
 
     /** Half-closes the connection, behind all data. */
     abstract void finish();

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * directions have ended, the connection closes. Cancelling {@code out} drops further data
  *
  * <p><b>Fails when</b> the connection cannot be opened, a router ends it, its channel is lost, a payload does not
- * decrypt, or a datagram is too long. After a failure of {@code in}, the peer gets the earlier data and then an error
+ * decrypt, a verified connection is cut short, or a datagram is too long. After a failure of {@code in}, the peer gets the earlier data and then an error
  *
  * @param <T> the result of opening
  */
@@ -149,6 +149,7 @@ public final class EdgeConnectionFlow<T>
             if (open.keys() != null) {
                 cipher = new ConnectionCipher(open.keys());
                 blocked = !own.write(cipher.header());
+                deliver(open.received());
             }
             considerWrite();
             // Data or the end may have arrived already.
@@ -213,8 +214,15 @@ public final class EdgeConnectionFlow<T>
                 }
             } else if (!finished) {
                 finished = true;
+                writeEnd(own);
                 own.finish();
                 considerClose();
+            }
+        }
+
+        private void writeEnd(EdgeConnection own) {
+            if (cipher != null) {
+                cipher.end().ifPresent(own::write);
             }
         }
 
@@ -230,6 +238,9 @@ public final class EdgeConnectionFlow<T>
                     if (!isClosed(out)) {
                         deliver(data.body());
                     }
+                } else if (isCutShort(next)) {
+                    abort(new ZitiException(own.name() + ": "
+                            + SecretStreamException.truncated().getMessage()));
                 } else if (next instanceof EdgeConnection.Arrival.Finished) {
                     if (!isClosed(out)) {
                         complete(out);
@@ -244,6 +255,14 @@ public final class EdgeConnectionFlow<T>
                     }
                 }
             }
+        }
+
+        /** Whether a router's word is all that says that the peer has finished. */
+        private boolean isCutShort(EdgeConnection.Arrival end) {
+            return cipher != null
+                    && cipher.awaitsEnd()
+                    && !isClosed(out)
+                    && !(end instanceof EdgeConnection.Arrival.Closed how && how.failure() != null);
         }
 
         private void deliver(ByteString payload) {
@@ -305,6 +324,8 @@ public final class EdgeConnectionFlow<T>
                     // The stream was killed, for example with its materializer. The peer must not take that for the
                     // end.
                     connection.abort(FAILED);
+                } else if (!closed && !finished) {
+                    writeEnd(connection);
                 }
                 connection.close(ORDERLY);
             }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param decidesItself whether the application answers each dial. It accepts by materializing
  *     {@link IncomingConnection#flow} and refuses by {@link IncomingConnection#refuse}. Otherwise a dial is accepted
  *     when the source emits it
+ * @param verified whether to refuse each dialer that does not prove its identity, whatever the service requires
  */
 public record BindOptions(
         int cost,
@@ -26,7 +27,8 @@ public record BindOptions(
         int maxRouters,
         boolean ownFlowControl,
         boolean keepsTrying,
-        boolean decidesItself) {
+        boolean decidesItself,
+        boolean verified) {
     /**
      * Rank of a terminator within its service. Clients get a host with {@link #REQUIRED} first, and one with
      * {@link #FAILED} last.
@@ -69,6 +71,24 @@ public record BindOptions(
         this(cost, precedence, instance, maxRouters, ownFlowControl, false, false);
     }
 
+    /** Options that leave it to the service whether dialers must prove their identity. */
+    public BindOptions(
+            int cost,
+            Precedence precedence,
+            Optional<String> instance,
+            int maxRouters,
+            boolean ownFlowControl,
+            boolean keepsTrying,
+            boolean decidesItself) {
+        this(cost, precedence, instance, maxRouters, ownFlowControl, keepsTrying, decidesItself, false);
+    }
+
+    /** A copy that does or does not require verified connections. */
+    public BindOptions withVerified(boolean newVerified) {
+        return new BindOptions(
+                cost, precedence, instance, maxRouters, ownFlowControl, keepsTrying, decidesItself, newVerified);
+    }
+
     /** A copy with another instance name; null for none. */
     public BindOptions withInstance(@Nullable String newInstance) {
         return new BindOptions(
@@ -78,36 +98,43 @@ public record BindOptions(
                 maxRouters,
                 ownFlowControl,
                 keepsTrying,
-                decidesItself);
+                decidesItself,
+                verified);
     }
 
     /** A copy with another cost. Fails like the constructor when the cost is out of range. */
     public BindOptions withCost(int newCost) {
-        return new BindOptions(newCost, precedence, instance, maxRouters, ownFlowControl, keepsTrying, decidesItself);
+        return new BindOptions(
+                newCost, precedence, instance, maxRouters, ownFlowControl, keepsTrying, decidesItself, verified);
     }
 
     /** A copy with another precedence. */
     public BindOptions withPrecedence(Precedence newPrecedence) {
-        return new BindOptions(cost, newPrecedence, instance, maxRouters, ownFlowControl, keepsTrying, decidesItself);
+        return new BindOptions(
+                cost, newPrecedence, instance, maxRouters, ownFlowControl, keepsTrying, decidesItself, verified);
     }
 
     /** A copy with another number of routers. Fails like the constructor when the number is out of range. */
     public BindOptions withMaxRouters(int newMaxRouters) {
-        return new BindOptions(cost, precedence, instance, newMaxRouters, ownFlowControl, keepsTrying, decidesItself);
+        return new BindOptions(
+                cost, precedence, instance, newMaxRouters, ownFlowControl, keepsTrying, decidesItself, verified);
     }
 
     /** A copy with another choice of flow control. */
     public BindOptions withOwnFlowControl(boolean newOwnFlowControl) {
-        return new BindOptions(cost, precedence, instance, maxRouters, newOwnFlowControl, keepsTrying, decidesItself);
+        return new BindOptions(
+                cost, precedence, instance, maxRouters, newOwnFlowControl, keepsTrying, decidesItself, verified);
     }
 
     /** A copy that does or does not try again after a failed first attempt. */
     public BindOptions withKeepsTrying(boolean newKeepsTrying) {
-        return new BindOptions(cost, precedence, instance, maxRouters, ownFlowControl, newKeepsTrying, decidesItself);
+        return new BindOptions(
+                cost, precedence, instance, maxRouters, ownFlowControl, newKeepsTrying, decidesItself, verified);
     }
 
     /** A copy with which the application does or does not answer each dial itself. */
     public BindOptions withDecidesItself(boolean newDecidesItself) {
-        return new BindOptions(cost, precedence, instance, maxRouters, ownFlowControl, keepsTrying, newDecidesItself);
+        return new BindOptions(
+                cost, precedence, instance, maxRouters, ownFlowControl, keepsTrying, newDecidesItself, verified);
     }
 }

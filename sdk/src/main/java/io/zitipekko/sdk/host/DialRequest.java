@@ -1,20 +1,34 @@
 package io.zitipekko.sdk.host;
 
+import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.edge.ConnId;
 import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.verified.DialTerms;
+import io.zitipekko.transport.verified.HostingEnd;
 import java.util.Optional;
 import org.apache.pekko.util.ByteString;
 
 /**
  * A dial that waits for an answer (protocol/02 section 10).
  *
- * @param encrypted whether the service requires encryption
- * @param arrivedNanos arrival time from {@code System.nanoTime()}; the router waits 5 s
  */
-record DialRequest(String service, boolean encrypted, EdgeChannel channel, Message message, long arrivedNanos) {
+record DialRequest(ServiceDetail detail, EdgeChannel channel, Message message) {
+    String service() {
+        return detail.name();
+    }
+
+    /** @param instance the listener's own */
+    HostingEnd.Request toVerify(String instance) {
+        return new HostingEnd.Request(
+                new DialTerms(detail.id(), instance, appData()),
+                dialerKey(),
+                message.headers().string(EdgeHeader.CONNECTION_MARKER),
+                channel.router());
+    }
+
     /**
      * The connection id that the router chose. Empty when the router leaves the choice to us, which is not supported.
      */

@@ -3,6 +3,7 @@ package io.zitipekko.sdk.host;
 import io.zitipekko.sdk.edge.EdgeConnectionFlow;
 import io.zitipekko.sdk.edge.Framing;
 import io.zitipekko.sdk.edge.OpenConnection;
+import io.zitipekko.transport.verified.VerifiedPeer;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,21 +27,24 @@ public final class IncomingConnection {
     private final String callerId;
     private final Optional<String> dialerIdentityId;
     private final Optional<String> dialerIdentityName;
+    private final Optional<VerifiedPeer> verifiedDialer;
     private final ByteString appData;
     private final boolean encrypted;
     private final boolean ownFlowControl;
     private final Supplier<OpenConnection> opener;
     private final Consumer<String> refusal;
 
-    IncomingConnection(DialRequest dial, Supplier<OpenConnection> opener, Consumer<String> refusal) {
+    IncomingConnection(OpenDial open, Supplier<OpenConnection> opener, Consumer<String> refusal) {
+        DialRequest dial = open.request();
+        this.verifiedDialer = open.verifiedDialer();
         this.service = dial.service();
         this.router = dial.channel().router();
         this.circuitId = dial.circuitId();
-        this.callerId = dial.callerId();
-        this.dialerIdentityId = dial.dialerIdentityId();
-        this.dialerIdentityName = dial.dialerIdentityName();
+        this.callerId = verifiedDialer.map(VerifiedPeer::identityName).orElseGet(dial::callerId);
+        this.dialerIdentityId = verifiedDialer.map(VerifiedPeer::identityId).or(dial::dialerIdentityId);
+        this.dialerIdentityName = verifiedDialer.map(VerifiedPeer::identityName).or(dial::dialerIdentityName);
         this.appData = dial.appData();
-        this.encrypted = dial.encrypted();
+        this.encrypted = open.encrypted();
         this.ownFlowControl = dial.endsCircuit();
         this.opener = opener;
         this.refusal = refusal;
@@ -95,17 +99,22 @@ public final class IncomingConnection {
         return circuitId;
     }
 
-    /** The client's own name for itself. This is an unverified claim. */
+    /** The identity that has proved to be the client; empty unless the connection is verified. */
+    public Optional<VerifiedPeer> verifiedDialer() {
+        return verifiedDialer;
+    }
+
+    /** The client's name: that of {@link #verifiedDialer}, or else its own claim. */
     public String callerId() {
         return callerId;
     }
 
-    /** The id of the dialing identity, verified by its edge router; empty when the router did not send it. */
+    /** The id of the dialing identity: that of {@link #verifiedDialer}, or else the routers' word, if they give one. */
     public Optional<String> dialerIdentityId() {
         return dialerIdentityId;
     }
 
-    /** The name of the dialing identity, verified by its edge router; empty when the router did not send it. */
+    /** The name of the dialing identity, from the same source as {@link #dialerIdentityId}. */
     public Optional<String> dialerIdentityName() {
         return dialerIdentityName;
     }

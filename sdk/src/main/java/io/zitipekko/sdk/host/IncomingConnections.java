@@ -8,8 +8,13 @@ import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.edge.OpenConnection;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.transport.logging.LogLine;
+import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.refusal.RefusalLimiter;
+import io.zitipekko.transport.verified.HostingEnd;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +44,7 @@ import org.slf4j.LoggerFactory;
  *             +-----------------------+
  * </pre>
  *
- * <p><b>Emits when</b> there is demand and a dial. Only then the dial is accepted, or the application may answer it
+ * <p><b>Emits when</b> there is demand and a dial whose verification, if it has one, has succeeded. Only then the dial is accepted, or the application may answer it
  *
  * <p><b>Back-pressures when</b> downstream does. Up to {@value #MAX_WAITING} dials then wait, as long as their routers
  * do; further ones are refused
@@ -57,6 +62,8 @@ public final class IncomingConnections
     // The router waits 5 s for an answer. Refuse older dials, because their clients have given up.
     private static final long MAX_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(4_500);
 
+    private static final String GONE = "the service is no longer hosted here";
+
     private final Outlet<IncomingConnection> out = Outlet.create("incoming.out");
     private final SourceShape<IncomingConnection> shape = SourceShape.of(out);
     private final ActorSystem system;
@@ -67,18 +74,8 @@ public final class IncomingConnections
     private final String service;
     private final BindOptions bindOptions;
     private final Posture posture;
-
-    /** For services without posture checks. */
-    public IncomingConnections(
-            ActorSystem system,
-            ZitiOptions options,
-            SessionRefresher keeper,
-            ServiceCatalog catalog,
-            EdgeChannels channels,
-            String service,
-            BindOptions bindOptions) {
-        this(system, options, keeper, catalog, channels, service, bindOptions, Posture.SILENT);
-    }
+    private final HostingEnd dialers;
+    private final RefusalLimiter refusals = RefusalLimiter.everyMinute();
 
     public IncomingConnections(
             ActorSystem system,
@@ -88,7 +85,9 @@ public final class IncomingConnections
             EdgeChannels channels,
             String service,
             BindOptions bindOptions,
-            Posture posture) {
+            Posture posture,
+            HostingEnd dialers) {
+        this.dialers = dialers;
         this.system = system;
         this.options = options;
         this.keeper = keeper;
@@ -113,7 +112,8 @@ public final class IncomingConnections
 
     private final class Logic extends GraphStageLogic {
         private final CompletableFuture<ServiceBinding> materialized;
-        private final ArrayDeque<DialRequest> waiting = new ArrayDeque<>();
+        private final ArrayDeque<OpenDial> waiting = new ArrayDeque<>();
+        private final AsyncCallback<OpenDial> admitted = createAsyncCallback(this::onAdmitted);
         private @Nullable Hosting hosting;
 
         Logic(CompletableFuture<ServiceBinding> materialized) {
@@ -151,9 +151,29 @@ public final class IncomingConnections
             });
         }
 
-        private void onDial(DialRequest dial) {
+        private void onDial(DialRequest request) {
+            OpenDial dial =
+                    new OpenDial(request, Objects.requireNonNull(hosting).keys(), channels.tracer());
+            dial.admit(dialers, bindOptions).whenComplete((nothing, failure) -> {
+                if (failure != null) {
+                    refuse(dial, ZitiException.unwrapped(failure));
+                } else {
+                    admitted.invokeWithFeedback(dial)
+                            .onComplete(
+                                    result -> {
+                                        if (result.isFailure()) {
+                                            dial.refuse(GONE);
+                                        }
+                                        return null;
+                                    },
+                                    system.dispatcher());
+                }
+            });
+        }
+
+        private void onAdmitted(OpenDial dial) {
             if (waiting.size() >= MAX_WAITING) {
-                dial.channel().refuseDial(dial.message(), "too many dials are waiting for the application");
+                dial.refuse("too many dials are waiting for the application");
                 return;
             }
             waiting.add(dial);
@@ -161,13 +181,13 @@ public final class IncomingConnections
         }
 
         private void considerAccept() {
-            while (isAvailable(out) && !waiting.isEmpty() && hosting != null) {
-                DialRequest dial = waiting.remove();
-                if (System.nanoTime() - dial.arrivedNanos() > MAX_AGE_NANOS) {
-                    dial.channel().refuseDial(dial.message(), "the application did not accept in time");
+            while (isAvailable(out) && !waiting.isEmpty()) {
+                OpenDial dial = waiting.remove();
+                if (dial.ageNanos() > MAX_AGE_NANOS) {
+                    dial.refuse("the application did not accept in time");
                     continue;
                 }
-                IncomingConnection incoming = incoming(new OpenDial(dial, hosting.keys(), channels.tracer()));
+                IncomingConnection incoming = incoming(dial);
                 if (incoming != null) {
                     push(out, incoming);
                 }
@@ -176,7 +196,7 @@ public final class IncomingConnections
 
         @Override
         public void postStop() {
-            waiting.forEach(dial -> dial.channel().refuseDial(dial.message(), "the service is no longer hosted here"));
+            waiting.forEach(dial -> dial.refuse(GONE));
             if (hosting != null) {
                 hosting.unbind();
             }
@@ -184,14 +204,22 @@ public final class IncomingConnections
         }
     }
 
+    private void refuse(OpenDial dial, Throwable failure) {
+        String reason = PlainText.of(String.valueOf(failure.getMessage()));
+        refusals.tell(service, reason, more -> LogLine.warn(LOG)
+                .serviceName(service)
+                .log("{}: a dial was refused: {}{}", service, reason, more));
+        dial.refuse(reason);
+    }
+
     /** The connection for the application; null when the dial had to be refused. */
     private @Nullable IncomingConnection incoming(OpenDial dial) {
         if (bindOptions.decidesItself()) {
-            long age = System.nanoTime() - dial.request().arrivedNanos();
+            long age = dial.ageNanos();
             Cancellable guard = after(
                     Math.max(0, MAX_AGE_NANOS - age), () -> dial.refuse("the application did not respond in time"));
             return new IncomingConnection(
-                    dial.request(),
+                    dial,
                     () -> {
                         guard.cancel();
                         return dial.accept();
@@ -220,7 +248,7 @@ public final class IncomingConnections
                 TimeUnit.SECONDS.toNanos(IncomingConnection.MATERIALIZE_SECONDS),
                 () -> closing.accept("the application did not accept the connection"));
         return new IncomingConnection(
-                dial.request(),
+                dial,
                 () -> {
                     if (!used.compareAndSet(false, true)) {
                         throw new IllegalStateException(

@@ -14,15 +14,24 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.secret.SecretStreamException;
+import io.zitipekko.transport.secret.SessionKeys;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.trace.Span;
 import io.zitipekko.transport.trace.TraceHeader;
 import io.zitipekko.transport.trace.Tracer;
+import io.zitipekko.transport.verified.Admission;
+import io.zitipekko.transport.verified.HostingEnd;
+import io.zitipekko.transport.verified.VerifiedPeer;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /** A dial that waits for its answer. It can be accepted or refused once. Thread-safe. */
 final class OpenDial {
@@ -30,6 +39,11 @@ final class OpenDial {
     private final HostKeys keys;
     private final Span span;
     private final AtomicBoolean answered = new AtomicBoolean();
+    private volatile long sinceNanos = System.nanoTime();
+    // Null until the dialer is checked.
+    private volatile @Nullable Admission admission;
+    /** The connection, if the router was answered early for a handshake. */
+    private volatile @Nullable EdgeConnection early;
 
     /** @param keys keys of the listener, for services that require encryption */
     OpenDial(DialRequest dial, HostKeys keys, Tracer tracer) {
@@ -44,16 +58,59 @@ final class OpenDial {
         return dial;
     }
 
+    /** Checks the dialer. Fails with the reason to refuse it. */
+    CompletionStage<Void> admit(HostingEnd dialers, BindOptions options) {
+        return dialers.admit(
+                        dial.toVerify(options.instance().orElse("")),
+                        options.verified() || dial.detail().requiresVerification(),
+                        answer -> {
+                            EdgeConnection opened = open(answer);
+                            early = opened;
+                            return opened.wire();
+                        })
+                .thenAccept(admitted -> {
+                    admission = admitted;
+                    if (early != null) {
+                        sinceNanos = System.nanoTime();
+                    }
+                });
+    }
+
+    /** How long somebody has waited for the answer. The router waits 5 s. */
+    long ageNanos() {
+        return System.nanoTime() - sinceNanos;
+    }
+
+    Optional<VerifiedPeer> verifiedDialer() {
+        return admission instanceof Admission.Proved proved ? proved.dialer() : Optional.empty();
+    }
+
+    boolean encrypted() {
+        return dial.detail().encryptionRequired() || admission instanceof Admission.Proved;
+    }
+
     /** Refuses the dial. Has no effect after an answer. */
     void refuse(String reason) {
         if (answered.compareAndSet(false, true)) {
-            span.end(reason);
+            tellRefusal(reason);
+        }
+    }
+
+    private void tellRefusal(String reason) {
+        span.end(reason);
+        if (admission instanceof Admission.Proved proved) {
+            proved.refuse(reason);
+        }
+        EdgeConnection opened = early;
+        if (opened == null) {
             dial.channel().refuseDial(dial.message(), reason);
+        } else {
+            opened.close(reason);
         }
     }
 
     /**
-     * Accepts the dial.
+     * Accepts an admitted dial.
      *
      * @throws ZitiException when the dial was answered before, or cannot be accepted and is therefore refused
      */
@@ -62,25 +119,51 @@ final class OpenDial {
             throw new ZitiException("the dial of service '" + dial.service() + "' was already answered");
         }
         try {
-            ConnId id = dial.connId()
-                    .orElseThrow(() ->
-                            new IllegalArgumentException("no connection id (this host needs routers that assign one)"));
-            EdgeConnection opened = connection(id);
-            OpenConnection open = withKeys(opened);
-            if (!dial.channel().register(id, opened)) {
-                throw new IllegalArgumentException("conn id " + id + " is in use");
-            }
-            succeed(id);
+            OpenConnection open = withKeys(Objects.requireNonNull(admission));
             span.end();
-            if (opened instanceof CircuitConnection circuit) {
-                circuit.start();
-            }
             return open;
-        } catch (IllegalArgumentException e) {
-            span.end(String.valueOf(e.getMessage()));
-            dial.channel().refuseDial(dial.message(), Explanation.of(e));
-            throw new ZitiException("a dial of service '" + dial.service() + "' was refused: " + e.getMessage(), e);
+        } catch (IllegalArgumentException | SecretStreamException e) {
+            String reason =
+                    e instanceof SecretStreamException ? "public key refused: " + e.getMessage() : Explanation.of(e);
+            tellRefusal(reason);
+            throw new ZitiException("a dial of service '" + dial.service() + "' was refused: " + reason, e);
         }
+    }
+
+    private OpenConnection withKeys(Admission admitted) {
+        if (admitted instanceof Admission.Proved proved) {
+            Admission.Proved.Acceptance accepted = proved.accept();
+            return new OpenConnection(open(accepted.answer()), accepted.keys());
+        }
+        SessionKeys classic = null;
+        if (encrypted()) {
+            // Never fall back to plain text (protocol/02 section 15.5).
+            classic = keys.get()
+                    .asHost(dial.dialerKey()
+                            .orElseThrow(() -> new IllegalArgumentException("did not receive peer crypto key")));
+        }
+        return new OpenConnection(
+                open(ByteString.emptyByteString()), classic, ((Admission.Classic) admitted).received());
+    }
+
+    /** Answers the router, unless that has happened. */
+    private EdgeConnection open(ByteString answer) {
+        EdgeConnection known = early;
+        if (known != null) {
+            return known;
+        }
+        ConnId id = dial.connId()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("no connection id (this host needs routers that assign one)"));
+        EdgeConnection opened = connection(id);
+        if (!dial.channel().register(id, opened)) {
+            throw new IllegalArgumentException("conn id " + id + " is in use");
+        }
+        succeed(id, answer);
+        if (opened instanceof CircuitConnection circuit) {
+            circuit.start();
+        }
+        return opened;
     }
 
     /** @throws IllegalArgumentException when the connection should be the end of a circuit without a valid id */
@@ -93,32 +176,21 @@ final class OpenDial {
                 : new DataConnection(channel, id, name);
     }
 
-    private OpenConnection withKeys(EdgeConnection opened) {
-        if (!dial.encrypted()) {
-            return new OpenConnection(opened, null);
-        }
-        // Never fall back to plain text (protocol/02 section 15.5).
-        byte[] dialerKey =
-                dial.dialerKey().orElseThrow(() -> new IllegalArgumentException("did not receive peer crypto key"));
-        try {
-            return new OpenConnection(opened, keys.get().asHost(dialerKey));
-        } catch (SecretStreamException e) {
-            throw new IllegalArgumentException("public key refused", e);
-        }
-    }
-
-    private void succeed(ConnId id) {
-        Headers headers = Headers.builder()
+    /** @param answer empty for the listener's own public key */
+    private void succeed(ConnId id, ByteString answer) {
+        Headers.Builder headers = Headers.builder()
                 .int32(
                         EdgeHeader.CONN_ID,
-                        dial.message().headers().int32(EdgeHeader.CONN_ID).orElse(0))
-                .build();
+                        dial.message().headers().int32(EdgeHeader.CONN_ID).orElse(0));
+        if (!answer.isEmpty()) {
+            headers.bytes(EdgeHeader.PUBLIC_KEY, answer.toArray());
+        }
         byte[] body = ByteBuffer.allocate(4)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(id.value())
                 .array();
         dial.channel()
                 .channel()
-                .reply(Lane.HIGH, dial.message(), Message.of(EdgeContentType.DIAL_SUCCESS, headers, body));
+                .reply(Lane.HIGH, dial.message(), Message.of(EdgeContentType.DIAL_SUCCESS, headers.build(), body));
     }
 }

@@ -106,10 +106,12 @@ final class RouterBinding implements MessageSink {
 
     /**
      * Whether this listener serves the service as it is described. Another one may have taken its name, and its
-     * encryption may have been switched on or off.
+     * encryption or verification may have been switched on or off.
      */
     boolean serves(ServiceDetail described) {
-        return service.id().equals(described.id()) && service.encryptionRequired() == described.encryptionRequired();
+        return service.id().equals(described.id())
+                && service.encryptionRequired() == described.encryptionRequired()
+                && service.requiresVerification() == described.requiresVerification();
     }
 
     String router() {
@@ -119,9 +121,7 @@ final class RouterBinding implements MessageSink {
     @Override
     public void onMessage(Message message) {
         switch (message.contentType()) {
-            case EdgeContentType.DIAL ->
-                onDial.accept(new DialRequest(
-                        service.name(), service.encryptionRequired(), channel, message, System.nanoTime()));
+            case EdgeContentType.DIAL -> onDial.accept(new DialRequest(service, channel, message));
             case EdgeContentType.BIND_SUCCESS -> confirmed.complete(null);
             case EdgeContentType.STATE_CLOSED -> end(Refusals.of(what(), message));
             default -> {

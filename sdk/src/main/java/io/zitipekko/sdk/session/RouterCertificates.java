@@ -26,6 +26,9 @@ import java.util.concurrent.ForkJoinPool;
  * (protocol/05 section 5.6).
  */
 record RouterCertificates(ControllerClient client, TrustAnchors anchors, Clock clock) {
+    /** Controllers accept a session certificate in verified connections for twice as long. */
+    private static final Duration LONGEST_USE = Duration.ofHours(12);
+
     /** Gets a new certificate for the API session with this token. */
     CompletionStage<Identity> issue(String token) {
         return CompletableFuture.supplyAsync(KeyPairs::p256, ForkJoinPool.commonPool())
@@ -45,7 +48,7 @@ record RouterCertificates(ControllerClient client, TrustAnchors anchors, Clock c
         return Identity.of(chain, keys.getPrivate(), List.of(), anchors);
     }
 
-    /** Whether two thirds of the certificate's life are over, or will be within 5 s. */
+    /** Whether the certificate must be replaced within 5 s: after two thirds of its life, or 12 hours. */
     boolean isDue(Identity identity) {
         return untilDue(identity).compareTo(Duration.ofSeconds(5)) <= 0;
     }
@@ -60,6 +63,7 @@ record RouterCertificates(ControllerClient client, TrustAnchors anchors, Clock c
         X509Certificate leaf = identity.clientChain().get(0);
         Instant from = leaf.getNotBefore().toInstant();
         Duration life = Duration.between(from, leaf.getNotAfter().toInstant());
-        return Duration.between(clock.instant(), from.plus(life.multipliedBy(2).dividedBy(3)));
+        Duration use = life.multipliedBy(2).dividedBy(3);
+        return Duration.between(clock.instant(), from.plus(use.compareTo(LONGEST_USE) < 0 ? use : LONGEST_USE));
     }
 }

@@ -11,6 +11,7 @@ import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.edge.Turns;
+import io.zitipekko.transport.verified.Verification;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -46,6 +47,8 @@ public final class ServiceCatalog {
 
     private static final int BIND_SESSIONS_AT_ONCE = 16;
 
+    private static final Duration RECHECK = Duration.ofMinutes(5);
+
     private record SessionKey(String serviceId, ServiceSession.Type type) {}
 
     private final ControllerClient client;
@@ -55,6 +58,7 @@ public final class ServiceCatalog {
     private final ConcurrentHashMap<SessionKey, CompletionStage<ServiceSession>> sessions = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, CompletionStage<List<EdgeRouterDetail>>> routers =
             new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, Long> rechecked = new ConcurrentHashMap<>();
     private final RouterLists latestRouters = new RouterLists(this::listedRouters, System::nanoTime);
 
     private final IdentityRouters identityRouters;
@@ -83,7 +87,8 @@ public final class ServiceCatalog {
         this.keeper = keeper;
         this.names = new ServiceNames(filter -> keeper.authenticated(session -> client.get(
                 "/services?limit=" + ServiceNames.MOST_TOGETHER + "&filter="
-                        + URLEncoder.encode(filter, StandardCharsets.UTF_8),
+                        + URLEncoder.encode(filter, StandardCharsets.UTF_8) + "&"
+                        + types(List.of()).collect(Collectors.joining("&")),
                 session.token())));
     }
 
@@ -116,11 +121,19 @@ public final class ServiceCatalog {
     }
 
     private CompletionStage<List<ServiceDetail>> listed(Collection<String> configTypes, Stream<String> parameters) {
-        String query = Stream.concat(configTypes.stream().map(type -> parameter("configTypes", type)), parameters)
-                .collect(Collectors.joining("&"));
-        String path = query.isEmpty() ? "/services" : "/services?" + query;
+        String path = Stream.concat(types(configTypes), parameters).collect(Collectors.joining("&", "/services?", ""));
         return keeper.authenticated(session -> client.list(path, session.token()))
                 .thenApply(items -> items.stream().map(ApiAnswers::service).toList());
+    }
+
+    /** Always with the type that requires verification. Any controller then delivers it, also one that does not know its meaning. */
+    private Stream<String> types(Collection<String> wanted) {
+        Collection<String> types = wanted.isEmpty() ? keeper.configTypes() : wanted;
+        return (types.contains("all")
+                        ? Stream.of("all")
+                        : Stream.concat(types.stream(), Stream.of(Verification.CONFIG_TYPE)))
+                .distinct()
+                .map(type -> parameter("configTypes", type));
     }
 
     private static String parameter(String name, String value) {
@@ -154,6 +167,21 @@ public final class ServiceCatalog {
     public void remember(ServiceDetail service) {
         if (services.size() < MOST - 1 || services.containsKey(service.name())) {
             services.put(service.name(), CompletableFuture.completedFuture(service));
+        }
+    }
+
+    /**
+     * Reads a remembered service again in the background, at most every few minutes. Call it after a connection that is
+     * not verified: the service may have come to require that, and a hostile router would not say so.
+     */
+    public void recheck(ServiceDetail service) {
+        long now = System.nanoTime();
+        Long last = rechecked.putIfAbsent(service.name(), now);
+        if (last != null
+                && now - last > RECHECK.toNanos()
+                && rechecked.replace(service.name(), last, now)
+                && followers.get() == 0) {
+            service(service.name()).thenAccept(found -> found.ifPresent(this::remember));
         }
     }
 
@@ -355,6 +383,7 @@ public final class ServiceCatalog {
      */
     public void forgetAll() {
         services.clear();
+        rechecked.clear();
         sessions.clear();
         routers.clear();
         latestRouters.forgetAll();

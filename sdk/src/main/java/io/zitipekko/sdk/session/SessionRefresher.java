@@ -122,6 +122,19 @@ public final class SessionRefresher {
         this.listener = listener;
     }
 
+    /** The config types of the log-in. */
+    List<String> configTypes() {
+        return configTypes;
+    }
+
+    /** The certificate of the last session, without a wait for a controller. */
+    synchronized Optional<Identity> certificate() {
+        if (last == null && credentials instanceof Credentials.Certificate own) {
+            return Optional.of(own.identity());
+        }
+        return Optional.ofNullable(last).map(held -> held.session().routerIdentity());
+    }
+
     /** The current API session. Logs in when there is none. When the log-in fails, the next call tries again. */
     public CompletionStage<ApiSession> session() {
         CompletableFuture<Held> fresh;

@@ -82,6 +82,8 @@ public final class ControlContentType {
     public static final int RESTART_ROUTER = 50_101;
     /** Our own message. OpenZiti's routers ignore it. */
     public static final int RENEW_ROUTER_CERTIFICATES = 50_102;
+    /** Our own message: a router's tunneler asks about the other end of a verified connection. */
+    public static final int VERIFY_PEER = 50_120;
     /** Our own message: a router asks where the cluster of its fleet is. */
     public static final int FIND_FLEET = 50_103;
     /** Our own message, see {@link DevicePosture}. Only our routers get it. */

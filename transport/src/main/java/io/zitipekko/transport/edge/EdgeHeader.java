@@ -54,7 +54,7 @@ public final class EdgeHeader {
     public static final int SUPPORTS_INSPECT = 1023;
     /** bool. */
     public static final int SUPPORTS_BIND_SUCCESS = 1024;
-    /** string. */
+    /** string. Also carries the offer of a verified connection. */
     public static final int CONNECTION_MARKER = 1025;
     /** string. */
     public static final int CIRCUIT_ID = 1026;
@@ -91,6 +91,8 @@ public final class EdgeHeader {
     public static final int TRACE_CONTEXT = 1990;
     /** bool on Bind: the SDK is ready for BindSuccess at any time. Our own; OpenZiti's nodes ignore it. */
     public static final int READY_FOR_BIND_SUCCESS = 1991;
+    /** bool: a router asks a controller about a host, not about a dialer. Our own. */
+    public static final int PEER_HOSTS = 1995;
 
     private EdgeHeader() {}
 }

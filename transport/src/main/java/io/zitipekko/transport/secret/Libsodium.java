@@ -80,7 +80,7 @@ final class Libsodium {
             Pointer state,
             Pointer message,
             @Nullable Pointer messageLength,
-            @Nullable Pointer tag,
+            byte[] tag,
             Pointer cipher,
             long cipherLength,
             @Nullable Pointer additional,

@@ -15,6 +15,7 @@ public abstract sealed class SecretStream implements AutoCloseable {
     public static final int HEADER_BYTES = Libsodium.HEADER_BYTES;
     public static final int OVERHEAD = Libsodium.OVERHEAD;
 
+    private static final byte TAG_FINAL = 3;
     private static final int SCRATCH_BYTES = 64 << 10;
 
     // Native memory for input and output. It belongs to the thread, not to the connection, so thousands of idle
@@ -97,6 +98,11 @@ public abstract sealed class SecretStream implements AutoCloseable {
             return encrypt(plain, (byte) 0);
         }
 
+        /** The last message of a verified connection. It is empty. */
+        public ByteString end() {
+            return encrypt(ByteString.emptyByteString(), TAG_FINAL);
+        }
+
         ByteString encrypt(ByteString plain, byte tag) {
             int length = plain.size();
             Scratch scratch = scratch(length + OVERHEAD);
@@ -119,6 +125,8 @@ public abstract sealed class SecretStream implements AutoCloseable {
 
     /** The receiving direction. */
     public static final class Decryptor extends SecretStream {
+        private final byte[] lastTag = new byte[1];
+
         /**
          * Starts with the peer's header and the receiving key of {@code keys}.
          *
@@ -139,8 +147,13 @@ public abstract sealed class SecretStream implements AutoCloseable {
             }
         }
 
+        /** Whether the peer has sent {@link Encryptor#end}. Classic peers never do (protocol/02 section 15.3). */
+        public boolean hasEnded() {
+            return lastTag[0] == TAG_FINAL;
+        }
+
         /**
-         * Decrypts the next message. Tags have no meaning here (protocol/02 section 15.3).
+         * Decrypts the next message.
          *
          * @throws SecretStreamException when this is not the next, unaltered message of the stream; the stream is
          *     unusable afterwards
@@ -172,7 +185,7 @@ public abstract sealed class SecretStream implements AutoCloseable {
             return (OpensslMessages.suits(state(), length)
                             && OpensslMessages.ofThisThread().decrypt(state(), scratch.input, length, scratch.output))
                     || Libsodium.crypto_secretstream_xchacha20poly1305_pull(
-                                    state(), scratch.output, null, null, scratch.input, length + OVERHEAD, null, 0)
+                                    state(), scratch.output, null, lastTag, scratch.input, length + OVERHEAD, null, 0)
                             == 0;
         }
     }

@@ -9,4 +9,9 @@ public final class SecretStreamException extends RuntimeException {
     public SecretStreamException(String message) {
         super(message);
     }
+
+    /** A verified connection has ended without the peer's last message. */
+    public static SecretStreamException truncated() {
+        return new SecretStreamException("the connection ended before the peer had finished: data may be missing");
+    }
 }

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Completes when</b> the upstream of that direction completes, after the header is sent. Cancelling one direction
  * leaves the other open
  *
- * <p><b>Fails when</b> an upstream fails, or a received message is altered or is out of order:
- * {@link SecretStreamException}
+ * <p><b>Fails when</b> an upstream fails, or a received message is altered or is out of order, or a
+ * verified connection ends without its last message: {@link SecretStreamException}
  *
  * <p>The keys serve one materialization. They are wiped when the peer's header has arrived. The state of the two
  * streams is wiped when the stage stops.
@@ -73,6 +73,8 @@ public final class SecretStreamFlow extends GraphStage<BidiShape<ByteString, Byt
         private @Nullable ByteString header;
         // Null until the peer's header has arrived.
         private SecretStream.@Nullable Decryptor decryptor;
+        // How the plain input has failed, until the last message is sent.
+        private @Nullable Throwable inputFailure;
 
         Logic() {
             super(shape);
@@ -91,8 +93,17 @@ public final class SecretStreamFlow extends GraphStage<BidiShape<ByteString, Byt
 
                 @Override
                 public void onUpstreamFinish() {
-                    if (header == null) {
-                        complete(cipherOut);
+                    considerEnd();
+                }
+
+                @Override
+                public void onUpstreamFailure(Throwable failure) {
+                    // Programs may reset a connection as soon as they have sent everything. That counts as its end.
+                    if (keys.marksEnd() && !isClosed(cipherOut)) {
+                        inputFailure = failure;
+                        considerEnd();
+                    } else {
+                        failStage(failure);
                     }
                 }
             });
@@ -102,11 +113,11 @@ public final class SecretStreamFlow extends GraphStage<BidiShape<ByteString, Byt
                     if (header != null) {
                         push(cipherOut, header);
                         header = null;
-                        if (isClosed(plainIn)) {
-                            complete(cipherOut);
-                        }
-                    } else {
+                    } else if (!isClosed(plainIn)) {
                         pull(plainIn);
+                    }
+                    if (isClosed(plainIn)) {
+                        considerEnd();
                     }
                 }
 
@@ -129,7 +140,11 @@ public final class SecretStreamFlow extends GraphStage<BidiShape<ByteString, Byt
 
                 @Override
                 public void onUpstreamFinish() {
-                    complete(plainOut);
+                    if (keys.marksEnd() && (decryptor == null || !decryptor.hasEnded())) {
+                        failStage(SecretStreamException.truncated());
+                    } else {
+                        complete(plainOut);
+                    }
                 }
             });
             setHandler(plainOut, new AbstractOutHandler() {
@@ -143,6 +158,20 @@ public final class SecretStreamFlow extends GraphStage<BidiShape<ByteString, Byt
                     cancel(cipherIn, cause);
                 }
             });
+        }
+
+        private void considerEnd() {
+            if (header != null || (keys.marksEnd() && !isAvailable(cipherOut))) {
+                return;
+            }
+            if (keys.marksEnd()) {
+                push(cipherOut, encryptor.end());
+            }
+            if (inputFailure == null) {
+                complete(cipherOut);
+            } else {
+                failStage(inputFailure);
+            }
         }
 
         private void onCipher(ByteString message) {

@@ -1,16 +1,35 @@
 package io.zitipekko.transport.secret;
 
 import java.util.Arrays;
+import java.util.function.UnaryOperator;
 
 /** The two keys of one side of a connection, for receiving and for sending. {@link #close} wipes them. */
 public final class SessionKeys implements AutoCloseable {
     private final byte[] receive;
     private final byte[] send;
+    private final boolean marksEnd;
     private boolean wiped;
 
     SessionKeys(byte[] receive, byte[] send) {
+        this(receive, send, false);
+    }
+
+    private SessionKeys(byte[] receive, byte[] send, boolean marksEnd) {
         this.receive = receive;
         this.send = send;
+        this.marksEnd = marksEnd;
+    }
+
+    /** The keys of a verified connection, each derived from one of these. Wipes these. */
+    public SessionKeys verified(UnaryOperator<byte[]> derive) {
+        SessionKeys derived = new SessionKeys(derive.apply(receive()), derive.apply(send()), true);
+        close();
+        return derived;
+    }
+
+    /** Whether each direction ends with {@link SecretStream.Encryptor#end}, so that a router cannot cut it unnoticed. */
+    public boolean marksEnd() {
+        return marksEnd;
     }
 
     /** The key for {@link SecretStream.Decryptor}. Not a copy. */

@@ -2,6 +2,7 @@ package io.zitipekko.actors.router;
 
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -44,6 +45,11 @@ public interface ControllerClient {
 
     /** Whether this connected controller is OpenZiti's own software. */
     boolean isOpenZitis(ControllerId controller);
+
+    /** Whether there is a connected controller, and each has this level. */
+    default boolean allHave(CapabilityLevel level) {
+        return false;
+    }
 
     /** Informs {@code listener} about connected and disconnected controllers until the registration is closed. */
     Registration onChange(Listener listener);

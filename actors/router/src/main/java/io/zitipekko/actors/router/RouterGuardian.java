@@ -255,7 +255,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 model,
                                 ends,
                                 this::dialedNodes,
-                                start.clock())));
+                                start.clock(),
+                                () -> Optional.of(settings.identity().get()))));
         sessions = edge.map(e -> new SessionReports(
                 connections, e.sessionEvents(), settings.edge().orElseThrow().sessionValidation(), scheduler));
         connectMessages(context, apiSessions, dialers(system.classicSystem(), ends));

@@ -8,6 +8,7 @@ import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.transport.address.TransportAddress;
 import java.util.List;
@@ -115,7 +116,12 @@ public final class Engine implements AutoCloseable {
                                 identity.catalog().name(),
                                 identity.catalog().problem().orElse(""),
                                 dialed.getOrDefault(identity.key(), List.of()),
-                                state.terminators.status(identity.overlay())))
+                                state.terminators.status(identity.overlay()),
+                                identity.catalog().services().stream()
+                                        .filter(Service::requiresVerification)
+                                        .map(Service::name)
+                                        .sorted()
+                                        .toList()))
                         .toList(),
                 state.counts.counters(state.circuits.size()),
                 state.counts.refusals());

@@ -35,6 +35,8 @@ public final class ServiceJson {
         ObjectNode out = Shapes.base(service, "services", Links.below("services"));
         out.put("name", service.name());
         out.put("encryptionRequired", service.encryptionRequired());
+        // Our own field: this controller has the operation verify-peer.
+        out.put("verifiable", true);
         out.put("terminatorStrategy", service.terminatorStrategy());
         out.put("maxIdleTimeMillis", service.maxIdleTimeMillis());
         ArrayNode attributes = out.putArray("roleAttributes");

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
+import io.zitipekko.transport.verified.Verification;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,12 +31,13 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
     static final Shape SHAPE = Shape.FILE.member(NetworkFile.EXPOSE).member("");
     static final String INTERCEPT = ".intercept";
     static final String HOST = ".host";
+    static final String VERIFIED = ".verified";
     static final String BIND = ".bind";
     static final String DIAL = ".dial";
     static final String ROUTERS = ".routers";
 
     /** The most entities that one service has. */
-    static final int PARTS = 7;
+    static final int PARTS = 8;
 
     static Place place(String service) {
         return Place.FILE.key(NetworkFile.EXPOSE).key(service);
@@ -45,7 +47,8 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
     static boolean hasPart(String service, Entity entity) {
         return entity instanceof Service same && same.name().equals(service)
                 || entity instanceof Config config
-                        && List.of(service + INTERCEPT, service + HOST).contains(config.name())
+                        && List.of(service + INTERCEPT, service + HOST, service + VERIFIED)
+                                .contains(config.name())
                 || entity instanceof ServicePolicy access
                         && List.of(service + BIND, service + DIAL).contains(access.name())
                 || entity instanceof EdgeRouterPolicy users && users.name().equals(service + ROUTERS)
@@ -117,6 +120,10 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
     List<Entry> parts() {
         List<String> self = List.of("@" + service);
         List<String> configs = new ArrayList<>(List.of("@" + service + INTERCEPT, "@" + service + HOST));
+        boolean verified = fields.path("verified").asBoolean();
+        if (verified) {
+            configs.add("@" + service + VERIFIED);
+        }
         configs.addAll(list("configs"));
         ObjectNode intercept = Json.object();
         intercept.set("protocols", Shapes.texts(target.protocols()));
@@ -126,6 +133,9 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
         List<Entry> parts = new ArrayList<>(PARTS);
         parts.add(config(INTERCEPT, "intercept.v1", intercept));
         parts.add(config(HOST, "host.v1", target.hostConfig()));
+        if (verified) {
+            parts.add(config(VERIFIED, Verification.CONFIG_TYPE, Json.object()));
+        }
         parts.add(part(
                 Sections.SERVICES,
                 "",

@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -110,11 +111,19 @@ final class Exposures {
                         .orElse(List.of()));
         set(out, "posture", names(Sections.POSTURE_CHECKS, dial.postureCheckRoles()));
         set(out, "roleAttributes", List.copyOf(service.roleAttributes()));
+        Optional<ConfigId> verified = entities.find(Configs.TYPE, Configs.BY_NAME, name + Exposure.VERIFIED)
+                .filter(config -> name.equals(Ownership.exposed(config)))
+                .map(Config::id);
+        if (verified.isPresent()) {
+            out.put("verified", true);
+        }
         set(
                 out,
                 "configs",
                 service.configs().stream()
-                        .filter(id -> !id.equals(host.id()) && !id.equals(intercept.id()))
+                        .filter(id -> !id.equals(host.id())
+                                && !id.equals(intercept.id())
+                                && !verified.equals(Optional.of(id)))
                         .map(id -> References.written(
                                 sections.get(Sections.CONFIGS).nameOf(entities, id.value())))
                         .toList());

@@ -78,6 +78,25 @@ class NetworkApiTest {
     }
 
     @Test
+    void theKeyVerifiedAddsAndRemovesAConfig() {
+        apply("{'expose': {'vault': {'on': 'db1', 'to': 8200, 'verified': true}}}", "");
+
+        assertThat(world.filtered("configs", "name=\"vault.verified\"")
+                        .data()
+                        .at("/0/configTypeId")
+                        .asText())
+                .isEqualTo("verified.v1");
+        assertThat(world.get("network").data().at("/expose/vault/verified").asBoolean())
+                .isTrue();
+        assertExportsChangeNothing();
+
+        apply("{'expose': {'vault': {'verified': false}}}", ", 'merge': true");
+
+        assertThat(world.filtered("configs", "name=\"vault.verified\"").data()).isEmpty();
+        apply("{}", ", 'unexpose': ['vault']");
+    }
+
+    @Test
     void aRouterHostsASubnetWithAllPorts() {
         apply("{'expose': {'lan': {'on': 'r1', 'to': '10.0.0.0/24', 'allow': 'alice'}}}", "");
 

@@ -71,6 +71,14 @@ public final class ExposeCommand extends ServiceCommand {
     @Nullable
     List<String> posture;
 
+    @Option(
+            names = "--verified",
+            negatable = true,
+            description = "Require both ends of each connection to prove their identity, so that no router can read or"
+                    + " forge it. OpenZiti's SDKs and tunnelers cannot use the service then.")
+    @Nullable
+    Boolean verified;
+
     @Option(names = "--configs", split = ",", paramLabel = "CONFIG", description = "Further configs of the service.")
     @Nullable
     List<String> configs;
@@ -94,6 +102,9 @@ public final class ExposeCommand extends ServiceCommand {
         put(fields, "posture", posture);
         put(fields, "configs", configs);
         put(fields, "roleAttributes", attributes.given());
+        if (verified != null) {
+            fields.put("verified", verified);
+        }
         if (to != null) {
             fields.put("to", to);
         }

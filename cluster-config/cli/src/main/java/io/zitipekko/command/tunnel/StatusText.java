@@ -69,6 +69,12 @@ record StatusText(JsonNode status, int limit, PrintStream out) {
                 "datagrams",
                 (counters.path("droppedDatagrams").asLong()
                                 + dns.path("droppedDatagrams").asLong()) + " dropped");
+        String verified = some(each(status.path("identities"))
+                .flatMap(identity -> texts(identity.path("verified")))
+                .distinct());
+        if (!verified.isEmpty()) {
+            line("verified", "required for " + verified);
+        }
         if (status.has("proxy")) {
             line("proxy", text(status.path("proxy"), "address") + ", PAC file " + text(status.path("proxy"), "pacUrl"));
         }

@@ -26,9 +26,15 @@ class StatusTextTest {
                                     List.of(),
                                     i == 1_999 ? "a bad config" : ""))
                             .toList(),
-                    List.of())),
+                    List.of(),
+                    List.of("web7"))),
             new TunnelStatus.Counters(1, 2, 3, 4, 5, 6),
             List.of());
+
+    @Test
+    void namesTheServicesThatRequireVerifiedConnections() {
+        assertThat(text(10)).contains("verified     required for web7");
+    }
 
     private static String text(int limit) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -95,6 +95,7 @@ final class SdkTerminator implements Terminator {
         binding = other;
         if (!before.service().name().equals(other.service().name())
                 || before.service().encrypted() != other.service().encrypted()
+                || before.service().requiresVerification() != other.service().requiresVerification()
                 || before.maxRouters() != other.maxRouters()) {
             close();
             bind = bind(other);

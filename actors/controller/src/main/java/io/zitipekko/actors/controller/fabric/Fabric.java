@@ -24,6 +24,7 @@ import io.zitipekko.actors.controller.fabric.control.request.FleetRequests;
 import io.zitipekko.actors.controller.fabric.control.request.HostedTerminators;
 import io.zitipekko.actors.controller.fabric.control.request.LinkReports;
 import io.zitipekko.actors.controller.fabric.control.request.MetricsEvents;
+import io.zitipekko.actors.controller.fabric.control.request.PeerRequests;
 import io.zitipekko.actors.controller.fabric.control.request.QuorumRequests;
 import io.zitipekko.actors.controller.fabric.control.request.RenewalRequests;
 import io.zitipekko.actors.controller.fabric.control.request.RouterRequests;
@@ -114,6 +115,7 @@ public record Fabric(
                                 new EdgeReports(state, sessions.apiSessions(), parts),
                                 new RenewalRequests(state, sessions.routerRenewals()),
                                 new QuorumRequests(model, quorum),
+                                new PeerRequests(sessions.peers()),
                                 new FleetRequests(invitation)),
                         parts),
                 "routers");

@@ -61,6 +61,7 @@ import org.apache.pekko.actor.typed.Props;
  * @param certificateSigner signs these certificates
  * @param serviceSessionTokens signs and verifies the tokens of service sessions
  * @param dialAuthorizer decides about dials and terminators for routers
+ * @param peers tells the ends of verified connections who the other is
  * @param serviceChanges tells an identity when its services last changed
  * @param enrollments enrolls identities and routers
  * @param enrollmentTokens signs enrollment tokens
@@ -89,6 +90,7 @@ public record SessionServices(
         SessionCertificateSigner certificateSigner,
         ServiceSessionTokens serviceSessionTokens,
         DialAuthorizer dialAuthorizer,
+        PeerLookup peers,
         ServiceChanges serviceChanges,
         Enrollments enrollments,
         EnrollmentTokens enrollmentTokens,
@@ -103,6 +105,7 @@ public record SessionServices(
         TokenEnrollments tokenEnrollments) {
     private static final int WAITING_FOR_HASHES = 64;
     private static final int WAITING_FOR_SIGNATURES = 256;
+    private static final int WAITING_FOR_PEERS = 1024;
     private static final int WAITING_FOR_KEYS = 64;
 
     /**
@@ -197,6 +200,14 @@ public record SessionServices(
                 .serviceSessionTokens(serviceTokens)
                 .dialAuthorizer(
                         new PolicyDialAuthorizer(model, apiSessions, tokenSessions, arrivals, serviceTokens, clock))
+                .peers(new PeerLookup(
+                        model,
+                        settings.authority(),
+                        new BoundedWork(
+                                system.dispatchers().lookup(DispatcherSelector.fromConfig("ziti.certificate-signing")),
+                                WAITING_FOR_PEERS,
+                                "peer verification"),
+                        clock))
                 .serviceChanges(new ServiceChanges(model, identities.snapshots()::devices, clock))
                 .enrollments(new Enrollments(
                         model,

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.id.ConfigTypeId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.ConfigTypes;
+import io.zitipekko.transport.verified.Verification;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -34,6 +35,7 @@ public final class BuiltIns {
             new BuiltInConfigType("host.v2", "host.v2", "service"),
             new BuiltInConfigType("interfaces.v1", "interfaces.v1", "service"),
             new BuiltInConfigType("proxy.v1", "proxy.v1", "service"),
+            new BuiltInConfigType(Verification.CONFIG_TYPE, Verification.CONFIG_TYPE, "service"),
             new BuiltInConfigType("router.link.v1", "router.link.v1", "router"));
 
     private BuiltIns() {}
@@ -68,12 +70,21 @@ public final class BuiltIns {
     }
 
     /**
-     * Updates the built-in config types in a store of an older release to the schemas of this release. Returns no
-     * changes if they are equal.
+     * Updates the built-in config types in a store of an older release to the schemas of this release, and adds the
+     * one that it lacks. Returns no changes if they are equal.
      */
     public static List<Change> renewal(Entities entities) {
         List<Change> changes = new ArrayList<>();
         for (BuiltInConfigType type : CONFIG_TYPES) {
+            if (type.name().equals(Verification.CONFIG_TYPE)
+                    && entities.get(ConfigTypes.TYPE, new ConfigTypeId(type.id()))
+                            .isEmpty()
+                    && entities.find(ConfigTypes.TYPE, ConfigTypes.BY_NAME, type.name())
+                            .isEmpty()) {
+                Instant now = Instant.now();
+                changes.add(new Change.Put<>(
+                        ConfigTypes.TYPE, type.entity(new Entity.Meta(now, now, Map.of(), true)), null));
+            }
             entities.get(ConfigTypes.TYPE, new ConfigTypeId(type.id()))
                     .filter(stored -> stored.meta().system())
                     .ifPresent(stored -> {

@@ -23,6 +23,16 @@ class BuiltInsTest {
     }
 
     @Test
+    void anOlderStoreGetsTheTypeThatRequiresVerification() {
+        EntityTables older = begun.with(new Change.Delete(ConfigTypes.TYPE, new ConfigTypeId("verified.v1")));
+
+        EntityTables renewed = older.with(BuiltIns.renewal(older).get(0));
+
+        assertThat(renewed.find(ConfigTypes.TYPE, ConfigTypes.BY_NAME, "verified.v1"))
+                .isPresent();
+    }
+
+    @Test
     void aSchemaOfAnOlderReleaseIsRenewed() {
         ConfigType current = begun.get(ConfigTypes.TYPE, INTERCEPT).orElseThrow();
         ConfigType old = new ConfigType(

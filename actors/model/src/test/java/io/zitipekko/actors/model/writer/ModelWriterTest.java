@@ -123,8 +123,9 @@ class ModelWriterTest {
                             "host.v2",
                             "interfaces.v1",
                             "proxy.v1",
+                            "verified.v1",
                             "router.link.v1");
-            assertThat(EntityTypes.all().stream().mapToInt(view()::count).sum()).isEqualTo(9);
+            assertThat(EntityTypes.all().stream().mapToInt(view()::count).sum()).isEqualTo(10);
             assertThat(view().index()).isEqualTo(1);
         }
 

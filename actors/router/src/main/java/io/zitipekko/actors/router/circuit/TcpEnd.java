@@ -2,6 +2,7 @@ package io.zitipekko.actors.router.circuit;
 
 import io.zitipekko.transport.secret.SecretStreamFlow;
 import io.zitipekko.transport.secret.SessionKeys;
+import io.zitipekko.transport.verified.Wire;
 import io.zitipekko.transport.xgress.end.CircuitClosed;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
 import io.zitipekko.transport.xgress.end.Delivery;
@@ -59,6 +60,7 @@ public final class TcpEnd implements LocalSide {
     private final Consumer<TcpEnd> whenEnded;
     private volatile @Nullable CircuitEnd end;
     private volatile @Nullable AsyncCallback<NotUsed> wake;
+    private volatile @Nullable Wire steps;
     private volatile boolean peerStopped;
     /** Whether the circuit has reported room since the stage last looked. */
     private volatile boolean roomy;
@@ -98,6 +100,38 @@ public final class TcpEnd implements LocalSide {
         return SecretStreamFlow.of(keys).join(messages());
     }
 
+    /** The circuit for a verification. It is used until the flow starts. */
+    public Wire wire() {
+        CircuitEnd circuit = boundEnd();
+        Wire wire = new Wire() {
+            @Override
+            protected void send(ByteString payload) {
+                circuit.send(payload);
+            }
+
+            @Override
+            protected @Nullable ByteString poll() {
+                Delivery next = circuit.poll();
+                if (next == null || next instanceof Delivery.Data) {
+                    return next == null
+                            ? null
+                            : ((Delivery.Data) next).payload().body();
+                }
+                throw new IllegalStateException(
+                        next instanceof Delivery.Closed last
+                                ? last.how().text()
+                                : "the other end closed the connection");
+            }
+
+            @Override
+            protected void close(String reason) {
+                circuit.localClosed();
+            }
+        };
+        steps = wire;
+        return wire;
+    }
+
     private static List<ByteString> chunks(ByteString bytes) {
         if (bytes.size() <= MAX_PLAIN) {
             return List.of(bytes);
@@ -116,6 +150,10 @@ public final class TcpEnd implements LocalSide {
 
     @Override
     public void onReadable() {
+        Wire wire = steps;
+        if (wire != null) {
+            wire.onReadable();
+        }
         signal();
     }
 
@@ -245,6 +283,7 @@ public final class TcpEnd implements LocalSide {
         @Override
         public void preStart() {
             started = true;
+            steps = null;
             setKeepGoing(true);
             wake = createAsyncCallback(nothing -> {
                 signalled.set(false);

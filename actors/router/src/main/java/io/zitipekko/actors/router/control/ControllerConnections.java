@@ -10,6 +10,7 @@ import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelClosedException;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import io.zitipekko.transport.text.Cause;
@@ -230,6 +231,18 @@ public final class ControllerConnections implements ControllerClient {
     @Override
     public Set<ControllerId> connected() {
         return Set.copyOf(connections.keySet());
+    }
+
+    @Override
+    public boolean allHave(CapabilityLevel level) {
+        List<Connection> all = List.copyOf(connections.values());
+        return !all.isEmpty()
+                && all.stream().allMatch(known -> known.channel
+                        .handshake()
+                        .headers()
+                        .string(ChannelHeaders.HELLO_VERSION)
+                        .filter(text -> VersionInfo.isOwn(text) && level.isReachedBy(text.split("\\|", -1)[1]))
+                        .isPresent());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.zitipekko.actors.router.dial;
 
-import io.zitipekko.actors.router.circuit.TcpEnd;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.ControlHeader;
@@ -10,6 +9,7 @@ import io.zitipekko.transport.dial.TcpConnection;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.japi.Pair;
@@ -33,14 +33,14 @@ public final class ServerConnection {
      * {@link RouteException}, and then the end is closed.
      *
      * @param server opens the connection
-     * @param end the end of the circuit, which has started
-     * @param circuit the flow of {@code end}, with encryption if it has one
+     * @param abandon closes the end of the circuit, which has started
+     * @param circuit the flow of that end, with encryption if it has one
      */
     public static CompletionStage<PeerData> join(
             ClassicActorSystemProvider system,
             TransportAddress address,
             Flow<ByteString, ByteString, CompletionStage<TcpConnection>> server,
-            TcpEnd end,
+            Consumer<String> abandon,
             Flow<ByteString, ByteString, NotUsed> circuit) {
         Pair<CompletionStage<TcpConnection>, UniqueKillSwitch> started = server.joinMat(
                         circuit.viaMat(KillSwitches.<ByteString>single(), Keep.right()), Keep.both())
@@ -50,7 +50,7 @@ public final class ServerConnection {
             if (failure != null) {
                 RouteException refusal = DialFailures.classify(address, failure);
                 started.second().abort(refusal);
-                end.abandon(refusal.getMessage());
+                abandon.accept(refusal.getMessage());
                 throw new CompletionException(refusal);
             }
             return PeerData.EMPTY

@@ -108,7 +108,7 @@ public final class TransportDialer implements EgressDialer {
                         system,
                         address,
                         TcpDialer.get(system).dial(address.host(), address.port(), timeout),
-                        local,
+                        local::abandon,
                         data)
                 .thenApply(known::with);
     }

@@ -18,6 +18,7 @@ import io.zitipekko.transport.edge.proto.ServiceChangeSet;
 import io.zitipekko.transport.edge.proto.ServiceDef;
 import io.zitipekko.transport.edge.proto.ServicePolicyKind;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.verified.LocalEnd;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -46,11 +47,15 @@ final class RouterOverlay implements Overlay {
     private final LogOnce idle = new LogOnce();
     private volatile boolean modelKnown;
 
-    RouterOverlay(TunnelParts parts, TunnelTerminators table, ActorRef<TerminatorAnnouncer.Command> announcer) {
+    RouterOverlay(
+            TunnelParts parts,
+            TunnelTerminators table,
+            ActorRef<TerminatorAnnouncer.Command> announcer,
+            LocalEnd local) {
         this.parts = parts;
         this.table = table;
         this.announcer = announcer;
-        this.dials = new ServiceDials(parts);
+        this.dials = new ServiceDials(parts, local);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
@@ -21,8 +22,12 @@ import io.zitipekko.transport.control.EdgeError;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Request;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Response;
 import io.zitipekko.transport.edge.EdgeHeader;
-import io.zitipekko.transport.secret.KeyExchange;
-import io.zitipekko.transport.secret.SessionKeys;
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.verified.DialTerms;
+import io.zitipekko.transport.verified.DialingEnd;
+import io.zitipekko.transport.verified.LocalEnd;
+import io.zitipekko.transport.verified.Verification;
+import io.zitipekko.transport.verified.VerificationException;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.XgressAddress;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
@@ -30,6 +35,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.jspecify.annotations.Nullable;
@@ -37,28 +43,32 @@ import org.jspecify.annotations.Nullable;
 /** Dials services with the router's own identity (protocol/03 section 8.7). */
 final class ServiceDials {
     private static final String TRACE_TYPE = "xgress/tunnel";
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(15);
 
     /** @param end close it if nobody starts the flow */
     private record Opened(
-            Flow<org.apache.pekko.util.ByteString, org.apache.pekko.util.ByteString, NotUsed> flow, TcpEnd end) {}
+            Flow<org.apache.pekko.util.ByteString, org.apache.pekko.util.ByteString, NotUsed> flow,
+            TcpEnd end,
+            CompletionStage<?> ended) {}
 
     private final TunnelParts parts;
+    private final DialingEnd exchanges;
 
-    ServiceDials(TunnelParts parts) {
+    ServiceDials(TunnelParts parts, LocalEnd local) {
+        this.exchanges = new DialingEnd(local);
         this.parts = parts;
     }
 
     /** See {@link io.zitipekko.actors.tunneler.overlay.Overlay#dial}. */
     Flow<org.apache.pekko.util.ByteString, org.apache.pekko.util.ByteString, Circuit> dial(Dial dial) {
-        CompletableFuture<TcpEnd> ended = new CompletableFuture<>();
-        CompletionStage<Opened> dialed = open(dial, new TcpEnd(ended::complete));
+        CompletionStage<Opened> dialed = open(dial, DialingEnd.ATTEMPTS);
         return Flow.completionStageFlow(dialed.thenApply(Opened::flow)).watchTermination((started, stream) -> {
             // The client may have gone before the circuit was open.
             stream.whenComplete((done, failure) ->
                     dialed.thenAccept(opened -> opened.end().abandonUnused("the client disconnected")));
             return new Circuit(
                     dialed,
-                    ended,
+                    dialed.thenCompose(Opened::ended).handle((end, failure) -> Done.done()),
                     reason -> dialed.thenAccept(opened -> opened.end().abandon(reason)));
         });
     }
@@ -74,7 +84,7 @@ final class ServiceDials {
     }
 
     /** Opens a circuit to the service. The failure has the reason for the log. */
-    private CompletionStage<Opened> open(Dial dial, TcpEnd local) {
+    private CompletionStage<Opened> open(Dial dial, int attempts) {
         // The engine's catalog may be a moment behind the model.
         Optional<ServiceEntry> known = dialable(dial.service().name())
                 .filter(service -> service.id().value().equals(dial.service().id()));
@@ -82,7 +92,30 @@ final class ServiceDials {
             return CompletableFuture.failedFuture(new IllegalStateException("no policy lets this router dial it"));
         }
         ServiceEntry service = known.get();
-        KeyExchange keys = service.encryptionRequired() ? KeyExchange.generate() : null;
+        Verification verification = verification(service, dial);
+        if (verification == Verification.OFF && !service.encryptionRequired()) {
+            return open(service, dial, null);
+        }
+        return exchanges
+                .begin(new DialTerms(service.id().value(), dial.instance(), dial.appData()), verification)
+                .thenCompose(keys -> open(service, dial, keys).whenComplete((opened, failure) -> keys.close()))
+                .exceptionallyCompose(failure -> attempts > 1
+                                && Cause.of(failure) instanceof VerificationException refusal
+                                && refusal.isWorthAnotherDial()
+                        ? open(dial, attempts - 1)
+                        : CompletableFuture.failedStage(failure));
+    }
+
+    private Verification verification(ServiceEntry service, Dial dial) {
+        if (dial.service().requiresVerification()) {
+            return Verification.REQUIRED;
+        }
+        return service.encryptionRequired() && parts.controllers().allHave(CapabilityLevel.EXTENDED)
+                ? Verification.PREFERRED
+                : Verification.OFF;
+    }
+
+    private CompletionStage<Opened> open(ServiceEntry service, Dial dial, DialingEnd.@Nullable Exchange keys) {
         Duration longest = parts.circuitTimeout();
         return parts.controllers()
                 .request(
@@ -93,15 +126,10 @@ final class ServiceDials {
                                 .filter(wanted -> wanted.compareTo(longest) < 0)
                                 .orElse(longest),
                         this::endUnused)
-                .thenApply(answer -> start(service, dial.client(), local, keys, response(answer)))
-                .whenComplete((opened, failure) -> {
-                    if (keys != null) {
-                        keys.close();
-                    }
-                });
+                .thenCompose(answer -> start(service, dial, keys, response(answer)));
     }
 
-    private static Message request(ServiceEntry service, Dial dial, @Nullable KeyExchange keys) {
+    private static Message request(ServiceEntry service, Dial dial, DialingEnd.@Nullable Exchange keys) {
         Client client = dial.client();
         CreateTunnelCircuitV2Request.Builder request = CreateTunnelCircuitV2Request.newBuilder()
                 .setServiceName(service.name())
@@ -116,6 +144,9 @@ final class ServiceDials {
                         ByteString.copyFromUtf8(AddressText.of(client.source())));
         if (keys != null) {
             request.putPeerData(EdgeHeader.PUBLIC_KEY, ByteString.copyFrom(keys.publicKey()));
+            keys.offer()
+                    .ifPresent(
+                            offer -> request.putPeerData(EdgeHeader.CONNECTION_MARKER, ByteString.copyFromUtf8(offer)));
         }
         return Message.of(
                 ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_REQUEST,
@@ -137,36 +168,47 @@ final class ServiceDials {
         throw new IllegalStateException("the controller responded with type " + answer.contentType());
     }
 
-    private Opened start(
+    private CompletionStage<Opened> start(
             ServiceEntry service,
-            Client client,
-            TcpEnd local,
-            @Nullable KeyExchange keys,
+            Dial dial,
+            DialingEnd.@Nullable Exchange keys,
             CreateTunnelCircuitV2Response response) {
-        CircuitEnd end = attach(response, local).orElse(null);
-        if (end == null) {
-            throw new IllegalStateException("the circuit was removed before it was used");
+        CompletableFuture<TcpEnd> ended = new CompletableFuture<>();
+        TcpEnd local = new TcpEnd(ended::complete);
+        CircuitEnd end = attach(response, local)
+                .orElseThrow(() -> new IllegalStateException("the circuit was removed before it was used"));
+        return CompletableFuture.completedStage(end)
+                .thenCompose(attached -> {
+                    attached.start();
+                    return flow(dial, local, keys, response);
+                })
+                .thenApply(flow -> {
+                    if (dialable(service.name()).isEmpty()) {
+                        // The right was lost while the controller opened the circuit.
+                        throw new IllegalStateException("dial access lost");
+                    }
+                    return new Opened(flow, local, ended);
+                })
+                .whenComplete((opened, failure) -> {
+                    if (failure != null) {
+                        local.abandon(String.valueOf(Cause.of(failure).getMessage()));
+                    }
+                });
+    }
+
+    private static CompletionStage<Flow<org.apache.pekko.util.ByteString, org.apache.pekko.util.ByteString, NotUsed>>
+            flow(Dial dial, TcpEnd local, DialingEnd.@Nullable Exchange keys, CreateTunnelCircuitV2Response response) {
+        boolean datagrams = dial.client().protocol() == Protocol.UDP;
+        if (keys == null) {
+            return CompletableFuture.completedStage(datagrams ? local.messages() : local.flow());
         }
-        try {
-            end.start();
-            if (dialable(service.name()).isEmpty()) {
-                // The right was lost while the controller opened the circuit.
-                throw new IllegalStateException("dial access lost");
-            }
-            boolean datagrams = client.protocol() == Protocol.UDP;
-            if (keys == null) {
-                return new Opened(datagrams ? local.messages() : local.flow(), local);
-            }
-            ByteString hostsKey = response.getPeerDataOrDefault(EdgeHeader.PUBLIC_KEY, ByteString.EMPTY);
-            if (hostsKey.isEmpty()) {
-                throw new IllegalStateException("the service requires encryption, but its host sent no key");
-            }
-            SessionKeys secrets = keys.asDialer(hostsKey.toByteArray());
-            return new Opened(datagrams ? local.encryptedMessages(secrets) : local.encrypted(secrets), local);
-        } catch (RuntimeException e) {
-            local.abandon(String.valueOf(e.getMessage()));
-            throw e;
+        ByteString answer = response.getPeerDataOrDefault(EdgeHeader.PUBLIC_KEY, ByteString.EMPTY);
+        if (answer.isEmpty()) {
+            throw new IllegalStateException("the service requires encryption, but its host sent no key");
         }
+        return keys.finish(answer.toByteArray(), local::wire, dial.timeout().orElse(HANDSHAKE_TIMEOUT))
+                .thenApply(
+                        agreed -> datagrams ? local.encryptedMessages(agreed.keys()) : local.encrypted(agreed.keys()));
     }
 
     private Optional<CircuitEnd> attach(CreateTunnelCircuitV2Response response, TcpEnd local) {

@@ -5,6 +5,7 @@ import io.zitipekko.actors.router.dial.EgressDial;
 import io.zitipekko.actors.router.dial.EgressDialer;
 import io.zitipekko.actors.router.dial.ServerConnection;
 import io.zitipekko.actors.router.dial.TerminatorState;
+import io.zitipekko.actors.tunneler.overlay.Binding;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.IncomingDial;
 import io.zitipekko.actors.tunneler.overlay.Service;
@@ -18,6 +19,10 @@ import io.zitipekko.transport.secret.KeyExchange;
 import io.zitipekko.transport.secret.SecretStreamException;
 import io.zitipekko.transport.secret.SessionKeys;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.verified.Admission;
+import io.zitipekko.transport.verified.DialTerms;
+import io.zitipekko.transport.verified.HostingEnd;
+import io.zitipekko.transport.verified.Wire;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,15 +36,19 @@ import org.jspecify.annotations.Nullable;
 /** Hands the clients of hosted services to the engine, and joins their circuits with its servers (binding {@code tunnel}). */
 final class TunnelDialer implements EgressDialer {
     private static final String TRACE_TYPE = "xgress/tunnel";
+    /** The time to reach a server once the dialer waits in place of the controller. */
+    private static final Duration AFTER_HANDSHAKE = Duration.ofSeconds(4);
 
     private final ClassicActorSystemProvider system;
     private final TunnelParts parts;
     private final TunnelTerminators terminators;
+    private final HostingEnd dialers;
 
     TunnelDialer(ClassicActorSystemProvider system, TunnelParts parts, TunnelTerminators terminators) {
         this.system = system;
         this.parts = parts;
         this.terminators = terminators;
+        this.dialers = new HostingEnd(parts.localEnd(system));
     }
 
     @Override
@@ -47,7 +56,7 @@ final class TunnelDialer implements EgressDialer {
         return "tunnel";
     }
 
-    /** @param own our key pair's public key; null without encryption */
+    /** @param own for the dialer's header {@code PUBLIC_KEY}; null without encryption */
     private record Secrets(@Nullable SessionKeys keys, byte @Nullable [] own) {}
 
     @Override
@@ -56,7 +65,7 @@ final class TunnelDialer implements EgressDialer {
         terminators
                 .find(dial.destination())
                 .ifPresentOrElse(
-                        terminator -> terminator.serve(new Incoming(terminator, dial, answer)),
+                        terminator -> new Incoming(terminator, dial, answer).admit(),
                         () -> answer.completeExceptionally(new RouteException(
                                 RouteErrorCode.INVALID_TERMINATOR,
                                 "terminator " + dial.destination() + " is not hosted by this router")));
@@ -67,11 +76,52 @@ final class TunnelDialer implements EgressDialer {
         private final TunnelTerminator terminator;
         private final EgressDial dial;
         private final CompletableFuture<PeerData> answer;
+        private final CompletableFuture<TcpEnd> ended = new CompletableFuture<>();
+        private final TcpEnd local = new TcpEnd(ended::complete);
+        private volatile @Nullable Admission admission;
+        /** Whether the controller was answered early, for a handshake. */
+        private volatile boolean early;
 
         Incoming(TunnelTerminator terminator, EgressDial dial, CompletableFuture<PeerData> answer) {
             this.terminator = terminator;
             this.dial = dial;
             this.answer = answer;
+        }
+
+        /** The engine sees the dial only after its verification, if it has one. */
+        void admit() {
+            Binding binding = terminator.binding();
+            HostingEnd.Request request = new HostingEnd.Request(
+                    new DialTerms(binding.service().id(), binding.instance(), appData()),
+                    dial.peerData().bytes(EdgeHeader.PUBLIC_KEY),
+                    dial.peerData().string(EdgeHeader.CONNECTION_MARKER),
+                    parts.router().value());
+            dialers.admit(request, binding.service().requiresVerification(), hello -> {
+                        attach();
+                        Wire wire = local.wire();
+                        early = true;
+                        answer.complete(PeerData.EMPTY.with(EdgeHeader.PUBLIC_KEY, hello.toArray()));
+                        return wire;
+                    })
+                    .thenAccept(admitted -> {
+                        if (early && admitted instanceof Admission.Classic) {
+                            // This router's answer is the only key that the dialer can have got.
+                            local.abandon("the host's key was replaced");
+                            return;
+                        }
+                        admission = admitted;
+                        terminator.serve(this);
+                    })
+                    .exceptionally(failure -> {
+                        fail(failure);
+                        return null;
+                    });
+        }
+
+        private void attach() {
+            parts.ends()
+                    .egress(dial.circuit(), dial.address(), parts.settings().xgress(), TRACE_TYPE, local)
+                    .start();
         }
 
         @Override
@@ -84,76 +134,113 @@ final class TunnelDialer implements EgressDialer {
 
         @Override
         public Duration timeLeft() {
-            return dial.left(parts.clock().instant());
+            return early ? AFTER_HANDSHAKE : dial.left(parts.clock().instant());
         }
 
         @Override
         public void refuse(RouteException reason) {
-            answer.completeExceptionally(reason);
+            fail(reason);
+        }
+
+        private void fail(Throwable failure) {
+            Throwable cause = Cause.of(failure);
+            String reason = String.valueOf(cause.getMessage());
+            if (admission instanceof Admission.Proved proved) {
+                proved.refuse(reason);
+            }
+            if (!early) {
+                local.abandon(reason);
+                answer.completeExceptionally(
+                        cause instanceof RouteException
+                                ? cause
+                                : new RouteException(RouteErrorCode.GENERIC, reason, cause));
+            }
         }
 
         @Override
         public Circuit connect(
                 TransportAddress address, Flow<ByteString, ByteString, CompletionStage<TcpConnection>> server) {
-            CompletableFuture<TcpEnd> ended = new CompletableFuture<>();
-            TcpEnd local = new TcpEnd(ended::complete);
-            try {
-                join(terminator, dial, local, address, server).whenComplete((peerData, failure) -> {
-                    if (failure == null) {
-                        answer.complete(peerData);
-                    } else {
-                        answer.completeExceptionally(Cause.of(failure));
-                    }
-                });
-            } catch (RuntimeException e) {
-                local.abandon(String.valueOf(e.getMessage()));
-                answer.completeExceptionally(e);
-            }
-            return new Circuit(answer, ended, local::abandon);
+            CompletionStage<PeerData> joined = CompletableFuture.completedStage(server)
+                    .thenCompose(flow -> early ? joinAnswered(address, flow) : join(address, flow))
+                    .whenComplete((peerData, failure) -> {
+                        if (failure == null) {
+                            answer.complete(peerData);
+                        } else {
+                            fail(failure);
+                        }
+                    });
+            return new Circuit(early ? joined : answer, ended, local::abandon);
         }
-    }
 
-    private CompletionStage<PeerData> join(
-            TunnelTerminator terminator,
-            EgressDial dial,
-            TcpEnd local,
-            TransportAddress address,
-            Flow<ByteString, ByteString, CompletionStage<TcpConnection>> server) {
-        Secrets secrets =
-                secrets(terminator.binding().service(), dial.peerData().bytes(EdgeHeader.PUBLIC_KEY));
-        try {
-            parts.ends()
-                    .egress(dial.circuit(), dial.address(), parts.settings().xgress(), TRACE_TYPE, local)
-                    .start();
+        private CompletionStage<PeerData> join(
+                TransportAddress address, Flow<ByteString, ByteString, CompletionStage<TcpConnection>> server) {
+            Secrets secrets = secrets();
+            try {
+                attach();
+                checkHosted();
+            } catch (RouteException e) {
+                if (secrets.keys() != null) {
+                    secrets.keys().close();
+                }
+                throw e;
+            }
+            return ServerConnection.join(
+                            system, address, server, local::abandon, circuit(local, secrets.keys(), address))
+                    .thenApply(peerData ->
+                            secrets.own() == null ? peerData : peerData.with(EdgeHeader.PUBLIC_KEY, secrets.own()));
+        }
+
+        /** The dialer waits for our verdict in the circuit, so the stream may begin only after it. */
+        private CompletionStage<PeerData> joinAnswered(
+                TransportAddress address, Flow<ByteString, ByteString, CompletionStage<TcpConnection>> server) {
+            checkHosted();
+            CompletableFuture<Flow<ByteString, ByteString, NotUsed>> accepted = new CompletableFuture<>();
+            Flow<ByteString, ByteString, NotUsed> later = Flow.completionStageFlow(accepted)
+                    .watchTermination((started, stream) -> {
+                        // The server may have gone before the circuit's flow has started.
+                        stream.whenComplete((done, failure) ->
+                                accepted.minimalCompletionStage().thenRun(() -> local.abandonUnused("the server disconnected")));
+                        return NotUsed.getInstance();
+                    });
+            return ServerConnection.join(system, address, server, reason -> {}, later)
+                    .thenApply(peerData -> {
+                        accepted.complete(circuit(local, secrets().keys(), address));
+                        return peerData;
+                    })
+                    .whenComplete((peerData, failure) -> {
+                        if (failure != null) {
+                            accepted.completeExceptionally(failure);
+                        }
+                    });
+        }
+
+        private void checkHosted() {
             if (terminators.find(terminator.id()).isEmpty()) {
                 throw new RouteException(
                         RouteErrorCode.INVALID_TERMINATOR, terminator + " is no longer hosted by this router");
             }
-        } catch (RouteException e) {
-            if (secrets.keys() != null) {
-                secrets.keys().close();
-            }
-            throw e;
         }
-        return ServerConnection.join(
-                        system,
-                        address,
-                        server,
-                        local,
-                        circuit(local, secrets.keys(), address.type().equals("udp")))
-                .thenApply(peerData ->
-                        secrets.own() == null ? peerData : peerData.with(EdgeHeader.PUBLIC_KEY, secrets.own()));
+
+        private Secrets secrets() {
+            if (admission instanceof Admission.Proved proved) {
+                Admission.Proved.Acceptance accepted = proved.accept();
+                return new Secrets(accepted.keys(), accepted.answer().toArray());
+            }
+            return classicSecrets(
+                    terminator.binding().service(), dial.peerData().bytes(EdgeHeader.PUBLIC_KEY));
+        }
     }
 
     private static Flow<ByteString, ByteString, NotUsed> circuit(
-            TcpEnd local, @Nullable SessionKeys keys, boolean datagrams) {
+            TcpEnd local, @Nullable SessionKeys keys, TransportAddress address) {
+        boolean datagrams = address.type().equals("udp");
         if (keys == null) {
             return datagrams ? local.messages() : local.flow();
         }
         return datagrams ? local.encryptedMessages(keys) : local.encrypted(keys);
     }
 
-    private static Secrets secrets(Service service, Optional<byte[]> dialersKey) {
+    private static Secrets classicSecrets(Service service, Optional<byte[]> dialersKey) {
         if (dialersKey.isEmpty()) {
             if (service.encrypted()) {
                 throw new RouteException(

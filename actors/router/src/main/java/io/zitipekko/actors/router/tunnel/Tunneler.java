@@ -35,7 +35,9 @@ public final class Tunneler implements AutoCloseable {
         this.controllers = parts.controllers()
                 .onChange(controller -> announcer.tell(TerminatorAnnouncer.ControllerConnected.INSTANCE));
         this.engine = Engine.start(parent, settings(parts));
-        engine.add(parts.router().value(), new RouterOverlay(parts, terminators, announcer));
+        engine.add(
+                parts.router().value(),
+                new RouterOverlay(parts, terminators, announcer, parts.localEnd(parent.getSystem())));
         this.interception = parts.settings()
                 .interception()
                 .map(settings -> new RouterInterception(parent.getSystem(), engine, settings));

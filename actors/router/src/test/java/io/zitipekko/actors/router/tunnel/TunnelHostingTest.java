@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -53,12 +54,13 @@ final class TunnelHostingTest {
                     CircuitTimer.on(Executors.newScheduledThreadPool(0)),
                     CircuitMemory.unbounded()),
             Set::of,
-            clock);
+            clock,
+            Optional::empty);
     private final ActorRef<TerminatorAnnouncer.Command> announcer = start();
     private final Engine engine = Engine.start(kit.system(), EngineSettings.BARE.withHosting(HostSettings.BY_CONFIGS));
 
     TunnelHostingTest() {
-        engine.add("r1", new RouterOverlay(parts, table, announcer));
+        engine.add("r1", new RouterOverlay(parts, table, announcer, parts.localEnd(kit.system())));
     }
 
     private ActorRef<TerminatorAnnouncer.Command> start() {

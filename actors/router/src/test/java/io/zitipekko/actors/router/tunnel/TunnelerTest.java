@@ -176,7 +176,8 @@ final class TunnelerTest {
                 services.model,
                 ends,
                 Set::of,
-                Clock.systemUTC());
+                Clock.systemUTC(),
+                Optional::empty);
         CompletableFuture<Tunneler> started = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
             started.complete(Tunneler.start(context, parts));

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.overlay;
 
+import io.zitipekko.transport.verified.Verification;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -23,5 +24,10 @@ public record Service(
         Optional<Precedence> precedence) {
     public Service {
         configs = Map.copyOf(configs);
+    }
+
+    /** Whether both ends of each connection must prove their identity. */
+    public boolean requiresVerification() {
+        return configs.containsKey(Verification.CONFIG_TYPE);
     }
 }

@@ -13,8 +13,10 @@ public record TunnelStatus(List<Identity> identities, Counters counters, List<Re
     /**
      * @param key tells it from the others: its file, for example
      * @param problem why it can use no service
+     * @param verified the names of its services that require verified connections
      */
-    public record Identity(String key, String name, String problem, List<Dialed> dialed, List<Hosted> hosted) {}
+    public record Identity(
+            String key, String name, String problem, List<Dialed> dialed, List<Hosted> hosted, List<String> verified) {}
 
     /**
      * A service that an identity may dial.

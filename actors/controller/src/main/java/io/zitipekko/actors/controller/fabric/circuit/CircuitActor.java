@@ -409,14 +409,14 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         Terminator terminator = plan().terminator();
         PeerData peerData =
                 PeerData.ofBytes(terminator.peerData()).merge(strategyData).merge(egressData);
-        if (dial.lacksKey(peerData)) {
+        Optional<String> problem = dial.hostProblem(state.model().view(), peerData);
+        if (problem.isPresent()) {
             return fail(
                     EdgeErrorCode.ENCRYPTION_DATA_MISSING,
                     RetryHint.START_OVER,
                     new CircuitFailure(
                             CircuitFailure.Cause.ENCRYPTION_DATA_MISSING,
-                            "service '" + dial.service().name()
-                                    + "' requires encryption, but the host sent no public key"));
+                            "service '" + dial.service().name() + "' " + problem.get()));
         }
         Message answer;
         try {

@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -16,6 +17,7 @@ import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -72,7 +74,12 @@ public final class TrialDials {
         }
         CircuitId id = new CircuitId(UUID.randomUUID().toString());
         PeerData sent = dial.clientData();
-        if (dial.service().encryptionRequired()) {
+        boolean verified = VerifiedServices.requires(state.model().view(), dial.service());
+        if (verified) {
+            // The host begins a handshake, and connects to no server before its end.
+            sent = Verification.offeredIn(sent);
+        }
+        if (verified || dial.service().encryptionRequired()) {
             // Any 32 bytes are an X25519 public key. Nobody has its private key, so nobody can read what the host
             // sends.
             byte[] key = new byte[32];
@@ -106,14 +113,15 @@ public final class TrialDials {
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("it has disconnected")));
     }
 
-    private static Optional<String> refusal(
-            CircuitDial dial, Terminator terminator, RouterId router, RouteResult result) {
+    private Optional<String> refusal(CircuitDial dial, Terminator terminator, RouterId router, RouteResult result) {
         if (!result.success()) {
             return Optional.of(result.error());
         }
         return router.equals(terminator.routerId())
-                        && dial.lacksKey(PeerData.ofBytes(terminator.peerData()).merge(result.peerData()))
-                ? Optional.of("the service requires encryption, but the host sent no public key")
+                ? dial.hostProblem(
+                                state.model().view(),
+                                PeerData.ofBytes(terminator.peerData()).merge(result.peerData()))
+                        .map(problem -> "the service " + problem)
                 : Optional.empty();
     }
 }

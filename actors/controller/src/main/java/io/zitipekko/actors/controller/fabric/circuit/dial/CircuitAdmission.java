@@ -15,6 +15,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.RouterRefusal;
+import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
@@ -29,6 +30,7 @@ import io.zitipekko.transport.control.proto.edge.CreateCircuitRequest;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Request;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.util.Optional;
 
@@ -103,6 +105,18 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
                             RetryHint.START_OVER,
                             "service '" + admitted.dial().service().name()
                                     + "' requires encryption, but the request has no public key")
+                    .of(admitted.dial().parties());
+        }
+        // The ends decide for themselves. This is for those that do not know the requirement.
+        if (verdict instanceof Admitted admitted
+                && VerifiedServices.requires(view, admitted.dial().service())
+                && !Verification.isOffered(admitted.dial().clientData())) {
+            return new Refused(
+                            EdgeErrorCode.ENCRYPTION_DATA_MISSING,
+                            RetryHint.START_OVER,
+                            "service '" + admitted.dial().service().name()
+                                    + "' requires verified connections, but the dialer offered no proof:"
+                                    + " use the SDK or tunneler of ziti-pekko 0.2.0 or later")
                     .of(admitted.dial().parties());
         }
         return verdict;

@@ -1,15 +1,18 @@
 package io.zitipekko.actors.controller.fabric.circuit.dial;
 
 import io.zitipekko.actors.controller.session.Parties;
+import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.policy.StoredAccess;
+import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.logging.LogSubject;
+import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,6 +47,17 @@ public record CircuitDial(
     /** Whether the service requires encryption, but this data from one of the ends has no public key. */
     public boolean lacksKey(PeerData ofEnd) {
         return service.encryptionRequired() && !ofEnd.has(EdgeHeader.PUBLIC_KEY);
+    }
+
+    /** Why a host that has answered with this data does not do for the service; empty if it does. */
+    public Optional<String> hostProblem(Entities entities, PeerData ofHost) {
+        if (lacksKey(ofHost)) {
+            return Optional.of("requires encryption, but the host sent no public key");
+        }
+        return VerifiedServices.requires(entities, service) && !Verification.isAnswered(ofHost)
+                ? Optional.of("requires verified connections, but the host answered without proof:"
+                        + " use the SDK or tunneler of ziti-pekko 0.2.0 or later")
+                : Optional.empty();
     }
 
     /** The service as the client addressed it: {@code instance@service} or {@code service}. */

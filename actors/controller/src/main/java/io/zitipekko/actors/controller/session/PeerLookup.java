@@ -1,0 +1,128 @@
+package io.zitipekko.actors.controller.session;
+
+import io.zitipekko.actors.controller.login.CertificateLogin;
+import io.zitipekko.actors.controller.login.LoginCheck;
+import io.zitipekko.actors.controller.login.NetworkCa;
+import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.controller.work.BoundedWork;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.id.ApiSessionId;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.ApiSessionValidity;
+import io.zitipekko.actors.model.policy.TokenAccess;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.transport.identity.SpiffeId;
+import io.zitipekko.transport.identity.trust.PeerIdentity;
+import io.zitipekko.transport.identity.trust.PresentedCertificates;
+import io.zitipekko.transport.identity.trust.ProvedPaths;
+import io.zitipekko.transport.identity.trust.UntrustedPeerException;
+import io.zitipekko.transport.verified.PeerQuery;
+import io.zitipekko.transport.verified.VerifiedPeer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Tells one end of a verified connection whose certificate the other has proved (protocol/02 section 15.8). Thread-safe.
+ */
+public final class PeerLookup {
+    /** Session certificates of access tokens are not stored, and a revocation is kept for little more than a day. */
+    private static final Duration SESSION_CERTIFICATE_AGE = Duration.ofDays(1);
+
+    private static final Pattern SESSION_NAME =
+            Pattern.compile("/identity/([^/]+)/apiSession/([^/]+)/apiSessionCertificate/([^/]+)");
+
+    private final Model model;
+    private final CertificateLogin logins;
+    private final ProvedPaths issued;
+    private final BoundedWork work;
+    private final InstantSource clock;
+
+    public PeerLookup(Model model, NetworkCa authority, BoundedWork work, InstantSource clock) {
+        this.model = model;
+        this.logins = new CertificateLogin(authority);
+        this.issued = new ProvedPaths(authority.rootsAndIntermediates());
+        this.work = work;
+        this.clock = clock;
+    }
+
+    /** Whether the identity may be the other end of this peer. Nobody else gets an answer. */
+    public boolean mayAsk(IdentityId asker, PeerQuery query) {
+        return allows(model.view(), asker, query.serviceId(), !query.hosts());
+    }
+
+    /** Empty, whatever the reason, unless the certificate is of an identity that may use the service as the query says. */
+    public CompletionStage<Optional<VerifiedPeer>> find(PeerQuery query) {
+        return work.run(() -> {
+            ModelView view = model.view();
+            Instant now = clock.instant();
+            return owner(new PresentedCertificates(query.chain()), view, now)
+                    .filter(identity ->
+                            !identity.disabled(now) && allows(view, identity.id(), query.serviceId(), query.hosts()))
+                    .map(identity -> new VerifiedPeer(identity.id().value(), identity.name()));
+        });
+    }
+
+    private static boolean allows(ModelView view, IdentityId identity, String service, boolean hosts) {
+        return EntityId.isPossible(service)
+                && view.policies().allows(identity, new ServiceId(service), hosts ? PolicyType.BIND : PolicyType.DIAL);
+    }
+
+    private Optional<Identity> owner(PresentedCertificates presented, ModelView view, Instant now) {
+        if (logins.check(presented, view, now) instanceof LoginCheck.Passed passed) {
+            return Optional.of(passed.identity());
+        }
+        PeerIdentity peer;
+        try {
+            peer = issued.verifyIgnoringLeafDates(presented, now);
+        } catch (UntrustedPeerException foreign) {
+            return Optional.empty();
+        }
+        return now.isAfter(peer.leaf().getNotAfter().toInstant())
+                ? Optional.empty()
+                : ofRouter(peer, view).or(() -> ofSession(peer, view, now));
+    }
+
+    private static Optional<Identity> ofRouter(PeerIdentity peer, ModelView view) {
+        return view.find(
+                        EdgeRouters.TYPE,
+                        EdgeRouters.BY_FINGERPRINT,
+                        peer.fingerprint().hex())
+                .filter(router -> router.trusted() && router.tunnelerEnabled())
+                .flatMap(router ->
+                        view.get(Identities.TYPE, new IdentityId(router.id().value())))
+                .filter(identity -> identity.type().equals(Identities.TYPE_ROUTER));
+    }
+
+    /** The identity of a login with a password or an external JWT, as long as its session stands. */
+    private static Optional<Identity> ofSession(PeerIdentity peer, ModelView view, Instant now) {
+        Matcher name = SESSION_NAME.matcher(peer.spiffeId().map(SpiffeId::path).orElse(""));
+        if (!name.matches() || !EntityId.isPossible(name.group(1)) || !EntityId.isPossible(name.group(2))) {
+            return Optional.empty();
+        }
+        IdentityId identity = new IdentityId(name.group(1));
+        ApiSessionId session = new ApiSessionId(name.group(2));
+        boolean stored = TimeOrderedIds.madeAt(session.value()).isPresent();
+        boolean stands = stored
+                ? view.get(io.zitipekko.actors.model.type.ApiSessions.TYPE, session)
+                        .filter(known -> known.certFingerprints().contains(peer.fingerprint()))
+                        .filter(known -> ApiSessionValidity.carries(view, known))
+                        .isPresent()
+                : TimeOrderedIds.madeAt(name.group(3))
+                        .filter(made -> now.isBefore(made.plus(SESSION_CERTIFICATE_AGE)))
+                        .filter(made -> new TokenAccess(List.of(), session, identity, List.of(), made).stands(view))
+                        .isPresent();
+        return stands ? view.get(Identities.TYPE, identity) : Optional.empty();
+    }
+}

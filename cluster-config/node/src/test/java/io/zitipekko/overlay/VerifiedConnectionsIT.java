@@ -1,0 +1,235 @@
+package io.zitipekko.overlay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.local.NetworkHome;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.ZitiOptions;
+import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.sdk.session.ControllerClient;
+import io.zitipekko.transport.address.FreePorts;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.tls.SslContexts;
+import io.zitipekko.transport.verified.PeerQuery;
+import io.zitipekko.transport.verified.VerifiedPeer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Verified connections with a real controller, between SDKs and the tunnelers of routers. */
+final class VerifiedConnectionsIT {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final int PROXY = FreePorts.neighbors(1);
+
+    private static MiniOverlay overlay;
+    private static ZitiContext host;
+    private static List<URI> controllers;
+
+    @BeforeAll
+    static void start() {
+        overlay = MiniOverlay.start(home -> {
+            addTunneler(home, MiniOverlay.HOST_ROUTER, "mode: host");
+            addTunneler(home, MiniOverlay.CLIENT_ROUTER, "mode: proxy\n      services: ['proxied:" + PROXY + "']");
+        });
+        ZitiIdentityFile file = overlay.network().enrollIdentity(MiniOverlay.HOST, "hosts");
+        controllers = file.controllers();
+        host = overlay.connect(file);
+        overlay.hostEcho(host, MiniOverlay.ECHO);
+    }
+
+    @AfterAll
+    static void stop() {
+        overlay.close();
+    }
+
+    @Test
+    void sdksVerifyEachOtherByDefault() {
+        ZitiContext client = overlay.connect(overlay.client("alice"));
+
+        // On a busy machine the first dial may go on before the controller has answered.
+        await().atMost(MiniOverlay.PATIENCE).untilAsserted(() -> {
+            try (OverlayCircuit circuit = overlay.open(client, MiniOverlay.ECHO)) {
+                circuit.assertEchoes("hello");
+                assertThat(circuit.connection().verifiedHost())
+                        .contains(new VerifiedPeer(overlay.identityId(MiniOverlay.HOST), MiniOverlay.HOST));
+            }
+        });
+    }
+
+    @Test
+    void aPasswordLoginIsVerifiedByItsSessionCertificateUntilItLogsOut() {
+        ZitiIdentityFile file = overlay.client("bob");
+        overlay.management()
+                .create(
+                        "authenticators",
+                        JSON.createObjectNode()
+                                .put("method", "updb")
+                                .put("identityId", overlay.identityId("bob"))
+                                .put("username", "bob-login")
+                                .put("password", "bobs-password"));
+        ZitiContext bob = MiniOverlay.await(ZitiContext.connect(
+                overlay.applications(),
+                file,
+                new Credentials.Password("bob-login", "bobs-password"),
+                ZitiOptions.DEFAULTS));
+        List<X509Certificate> chain =
+                MiniOverlay.await(bob.apiSession()).routerIdentity().clientChain();
+        PeerQuery query = new PeerQuery(overlay.service(MiniOverlay.ECHO), false, chain);
+
+        try (OverlayCircuit circuit = overlay.open(bob, MiniOverlay.ECHO)) {
+            circuit.assertEchoes("hello");
+            assertThat(ask(host, query)).map(VerifiedPeer::identityName).contains("bob");
+        } finally {
+            MiniOverlay.await(bob.close());
+        }
+
+        await().until(() -> ask(host, query).isEmpty());
+    }
+
+    @Test
+    void theControllerNamesOnlyAllowedPeersAndOnlyToTheOtherEnd() {
+        ZitiContext carol = overlay.connect(overlay.client("carol"));
+        ZitiContext stranger = overlay.connect(overlay.network().enrollIdentity("stranger"));
+        String echo = overlay.service(MiniOverlay.ECHO);
+        PeerQuery ofHost = new PeerQuery(echo, true, chain(host));
+        PeerQuery ofCarol = new PeerQuery(echo, false, chain(carol));
+
+        assertThat(ask(carol, ofHost)).isPresent();
+        assertThat(ask(host, ofCarol)).isPresent();
+        assertThat(ask(carol, new PeerQuery(echo, true, chain(carol)))).isEmpty();
+        assertThat(ask(host, new PeerQuery(echo, false, chain(stranger)))).isEmpty();
+        assertThatThrownBy(() -> ask(stranger, ofHost)).hasMessageContaining("404");
+        assertThatThrownBy(() -> ask(carol, ofCarol)).hasMessageContaining("404");
+
+        overlay.management().delete("identities", overlay.identityId("carol"));
+
+        assertThat(ask(host, ofCarol)).isEmpty();
+    }
+
+    @Test
+    void theTunnelersOfRoutersAreVerifiedEnds() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 50, LOOPBACK)) {
+            server.setSoTimeout((int) MiniOverlay.PATIENCE.toMillis());
+            ObjectNode service = JSON.createObjectNode().put("name", "proxied").put("encryptionRequired", true);
+            service.putArray("configs")
+                    .add(config("verified.v1", JSON.createObjectNode()))
+                    .add(config(
+                            "host.v1",
+                            JSON.createObjectNode()
+                                    .put("protocol", "tcp")
+                                    .put("address", "127.0.0.1")
+                                    .put("port", server.getLocalPort())));
+            service.putArray("roleAttributes").add("dialable");
+            overlay.management().create("services", service);
+            allow(MiniOverlay.HOST_ROUTER, "Bind");
+            LocalNetwork.awaitUntil("the tunneler's terminator", () -> !overlay.management()
+                    .list("terminators", "binding = \"tunnel\"")
+                    .path("data")
+                    .isEmpty());
+
+            try (OverlayCircuit circuit = overlay.open(overlay.connect(overlay.client("dave")), "proxied");
+                    Socket served = server.accept()) {
+                circuit.send(ByteString.fromString("from an SDK"));
+                circuit.finish();
+                assertThat(served.getInputStream().readAllBytes()).asString().isEqualTo("from an SDK");
+                assertThat(circuit.connection().verifiedHost())
+                        .map(VerifiedPeer::identityName)
+                        .contains(NetworkHome.routerName(MiniOverlay.HOST_ROUTER));
+            }
+
+            allow(MiniOverlay.CLIENT_ROUTER, "Dial");
+            for (int dial = 0; dial < 2; dial++) {
+                try (Socket client = await().atMost(MiniOverlay.PATIENCE)
+                                .ignoreExceptions()
+                                .until(() -> new Socket(LOOPBACK, PROXY), Socket::isConnected);
+                        Socket served = server.accept()) {
+                    client.getOutputStream().write('?');
+                    client.shutdownOutput();
+                    assertThat(served.getInputStream().readAllBytes())
+                            .asString()
+                            .isEqualTo("?");
+                    served.getOutputStream().write('!');
+                    served.shutdownOutput();
+                    assertThat(client.getInputStream().readAllBytes())
+                            .asString()
+                            .isEqualTo("!");
+                }
+            }
+        }
+    }
+
+    private static List<X509Certificate> chain(ZitiContext ziti) {
+        return MiniOverlay.await(ziti.apiSession()).routerIdentity().clientChain();
+    }
+
+    private static Optional<VerifiedPeer> ask(ZitiContext asker, PeerQuery query) {
+        ApiSession session = MiniOverlay.await(asker.apiSession());
+        ControllerClient client =
+                new ControllerClient(controllers, SslContexts.client(session.routerIdentity()), MiniOverlay.PATIENCE);
+        JsonNode answer = MiniOverlay.await(client.post(
+                "/services/" + query.serviceId() + "/verify-peer",
+                JSON.createObjectNode()
+                        .put("type", query.hosts() ? "Bind" : "Dial")
+                        .put("certificate", Pem.write(query.chain())),
+                session.token()));
+        return answer.path("allowed").asBoolean()
+                ? Optional.of(new VerifiedPeer(
+                        answer.path("identityId").asText(),
+                        answer.path("identityName").asText()))
+                : Optional.empty();
+    }
+
+    private static String config(String type, ObjectNode data) {
+        ObjectNode config = JSON.createObjectNode()
+                .put("name", type)
+                .put("configTypeId", overlay.management().resolve("config-types", "name:" + type));
+        config.set("data", data);
+        return overlay.management().create("configs", config).path("id").asText();
+    }
+
+    private static void allow(int router, String type) {
+        String id = overlay.management().resolve("edge-routers", "name:" + NetworkHome.routerName(router));
+        overlay.management().patch("edge-routers", id, JSON.createObjectNode().put("isTunnelerEnabled", true));
+        overlay.policy(
+                "service-policies",
+                "router-" + type,
+                type,
+                List.of("@" + id),
+                List.of("@" + overlay.management().resolve("services", "name:proxied")));
+    }
+
+    private static void addTunneler(NetworkHome home, int router, String options) {
+        try {
+            Path file = home.routerFile(router);
+            Files.writeString(
+                    file,
+                    Files.readString(file)
+                            .replace(
+                                    "\nlisteners:\n",
+                                    "\nlisteners:\n  - binding: tunnel\n    options:\n      " + options + "\n"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package io.zitipekko.sdk.dial;
+
+import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.api.trace.SpanKind;
+import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.auth.ServiceDetail;
+import io.zitipekko.sdk.edge.CircuitConnection;
+import io.zitipekko.sdk.edge.ConnId;
+import io.zitipekko.sdk.edge.DataConnection;
+import io.zitipekko.sdk.edge.EdgeChannel;
+import io.zitipekko.sdk.edge.EdgeConnection;
+import io.zitipekko.sdk.edge.OpenConnection;
+import io.zitipekko.sdk.edge.Refusals;
+import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.edge.EdgeContentType;
+import io.zitipekko.transport.edge.EdgeErrorCode;
+import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.secret.SessionKeys;
+import io.zitipekko.transport.trace.Span;
+import io.zitipekko.transport.trace.TraceHeader;
+import io.zitipekko.transport.trace.Tracer;
+import io.zitipekko.transport.verified.DialTerms;
+import io.zitipekko.transport.verified.DialingEnd;
+import io.zitipekko.transport.verified.Verification;
+import io.zitipekko.transport.verified.VerificationException;
+import io.zitipekko.transport.verified.VerifiedPeer;
+import io.zitipekko.transport.xgress.CircuitId;
+import io.zitipekko.transport.xgress.end.CircuitEnd;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/** One Connect at one router, up to the agreement on keys (protocol/02 sections 8.2 and 15). */
+record Connect(Dialer.Route way, ServiceDetail service, DialOptions options, DialingEnd exchanges, Tracer tracer) {
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    record Dialed(OutgoingConnection connection, OpenConnection open, EdgeChannel channel) {}
+
+    CompletionStage<Dialed> run() {
+        return run(DialingEnd.ATTEMPTS);
+    }
+
+    private CompletionStage<Dialed> run(int attempts) {
+        Verification verification = verification();
+        if (verification == Verification.OFF && !service.encryptionRequired()) {
+            return send(null);
+        }
+        return exchanges
+                .begin(new DialTerms(service.id(), options.instance().orElse(""), options.appData()), verification)
+                .thenCompose(keys -> CompletableFuture.completedStage(keys)
+                        .thenCompose(this::send)
+                        .whenComplete((dialed, failure) -> keys.close()))
+                .exceptionallyCompose(failure -> {
+                    if (!(ZitiException.unwrapped(failure) instanceof VerificationException refusal)) {
+                        return CompletableFuture.failedStage(failure);
+                    }
+                    return refusal.isWorthAnotherDial() && attempts > 1
+                            ? run(attempts - 1)
+                            : CompletableFuture.failedStage(
+                                    new ZitiException(what() + ": " + refusal.getMessage(), refusal));
+                });
+    }
+
+    private Verification verification() {
+        if (options.verified() || options.host().isPresent() || service.requiresVerification()) {
+            return Verification.REQUIRED;
+        }
+        return service.encryptionRequired() && service.verifiable() ? Verification.PREFERRED : Verification.OFF;
+    }
+
+    private String what() {
+        return "dial of service '" + service.name() + "' through router '"
+                + way.channel().router() + "'";
+    }
+
+    private CompletionStage<Dialed> send(DialingEnd.@Nullable Exchange keys) {
+        EdgeChannel channel = way.channel();
+        DataConnection connection = channel.register(id -> new DataConnection(
+                channel,
+                id,
+                "connection to service '" + service.name() + "' through router '" + channel.router() + "'"));
+        Span span =
+                tracer.start("dial", SpanKind.CLIENT, SpanContext.getInvalid()).with("ziti.service", service.name());
+        return channel.request(connectMessage(connection.id(), keys, span), options.timeout())
+                .handle((reply, failure) -> {
+                    span.end(
+                            failure != null
+                                    ? String.valueOf(failure.getMessage())
+                                    : reply.contentType() == EdgeContentType.STATE_CONNECTED ? null : reply.bodyText());
+                    if (failure != null) {
+                        connection.close("dial canceled");
+                        throw unanswered(ZitiException.unwrapped(failure));
+                    }
+                    return established(connection, reply, keys);
+                })
+                .thenCompose(stage -> stage);
+    }
+
+    private ZitiException unanswered(Throwable cause) {
+        // The channel was lost, perhaps before this dial, so another channel may work. A router also closes the channel
+        // without a message when it does not know the API session (protocol/02 section 4.3).
+        return way.channel().isClosed()
+                ? ZitiException.refused(
+                        what() + " failed, the router closed the connection: " + cause.getMessage(),
+                        null,
+                        RetryHint.START_OVER)
+                : new ZitiException(what() + " failed: " + cause.getMessage(), cause);
+    }
+
+    private CompletionStage<Dialed> established(
+            DataConnection dialed, Message reply, DialingEnd.@Nullable Exchange keys) {
+        if (reply.contentType() != EdgeContentType.STATE_CONNECTED) {
+            way.channel().unregister(dialed.id());
+            if (reply.contentType() == EdgeContentType.STATE_CLOSED) {
+                throw Refusals.of(what(), reply);
+            }
+            throw new ZitiException(
+                    what() + ": response of type " + reply.contentType() + " (expected: StateConnected)");
+        }
+        Headers headers = reply.headers();
+        EdgeConnection connection = connection(dialed, way.channel(), headers, what());
+        if (keys == null) {
+            return CompletableFuture.completedStage(dialed(connection, headers, null, Optional.empty()));
+        }
+        byte[] answer = headers.bytes(EdgeHeader.PUBLIC_KEY).orElse(null);
+        if (answer == null) {
+            // Never continue in plain text (protocol/02 section 15.5).
+            connection.close("no public key from the host");
+            throw ZitiException.refused(
+                    what()
+                            + (verification() == Verification.REQUIRED
+                                    ? ": a verified connection is required, but the host sent no public key"
+                                    : ": the service requires encryption, but its host sent no public key"),
+                    EdgeErrorCode.ENCRYPTION_DATA_MISSING,
+                    RetryHint.DEFAULT);
+        }
+        return keys.finish(answer, connection::wire, options.timeout())
+                .thenApply(agreed -> dialed(connection, headers, pinned(agreed), agreed.host()))
+                .whenComplete((open, failure) -> {
+                    if (failure != null) {
+                        connection.close("the host's key was refused");
+                    }
+                });
+    }
+
+    private SessionKeys pinned(DialingEnd.Agreement agreed) {
+        Optional<String> host = agreed.host().map(VerifiedPeer::identityName);
+        if (options.host().isPresent() && !options.host().equals(host)) {
+            agreed.keys().close();
+            throw new ZitiException(what() + ": the host is identity '" + host.orElse("") + "' (expected: '"
+                    + options.host().get() + "')");
+        }
+        return agreed.keys();
+    }
+
+    private Dialed dialed(
+            EdgeConnection connection, Headers connected, @Nullable SessionKeys keys, Optional<VerifiedPeer> host) {
+        OutgoingConnection info = new OutgoingConnection(
+                service.name(),
+                way.channel().router(),
+                connected.string(EdgeHeader.CIRCUIT_ID).orElse(""),
+                keys != null,
+                connection instanceof CircuitConnection,
+                host);
+        return new Dialed(info, new OpenConnection(connection, keys), way.channel());
+    }
+
+    /**
+     * The connection of the kind that the router has chosen. It is the end of a circuit if the dial asked for this and
+     * the router supports it. Otherwise it uses data mode.
+     */
+    private static EdgeConnection connection(
+            DataConnection dialed, EdgeChannel channel, Headers connected, String what) {
+        if (!connected.bool(EdgeHeader.USE_XGRESS_TO_SDK)) {
+            return dialed;
+        }
+        CircuitConnection circuit;
+        try {
+            CircuitId id = new CircuitId(connected.string(EdgeHeader.CIRCUIT_ID).orElse(""));
+            circuit = new CircuitConnection(channel, dialed.id(), dialed.name(), id, CircuitEnd.Side.INITIATOR);
+        } catch (IllegalArgumentException e) {
+            dialed.close("no circuit id");
+            throw new ZitiException(what + ": " + e.getMessage(), e);
+        }
+        if (!dialed.yieldTo(circuit)) {
+            // The connection has already ended. Its stream gets the reason.
+            return dialed;
+        }
+        circuit.start();
+        return circuit;
+    }
+
+    private Message connectMessage(ConnId id, DialingEnd.@Nullable Exchange keys, Span span) {
+        Headers.Builder headers = Headers.builder()
+                .int32(EdgeHeader.CONN_ID, id.value())
+                .int32(EdgeHeader.SEQ, 0)
+                .string(EdgeHeader.CALLER_ID, way.apiSession().identityName())
+                .string(
+                        EdgeHeader.CONNECTION_MARKER,
+                        Optional.ofNullable(keys)
+                                .flatMap(DialingEnd.Exchange::offer)
+                                .orElseGet(Connect::marker))
+                .bool(EdgeHeader.USE_XGRESS_TO_SDK, options.ownFlowControl());
+        TraceHeader.below(span, headers);
+        if (keys != null) {
+            headers.bytes(EdgeHeader.PUBLIC_KEY, keys.publicKey());
+        }
+        options.instance().ifPresent(instance -> headers.string(EdgeHeader.TERMINATOR_IDENTITY, instance));
+        if (!options.appData().isEmpty()) {
+            headers.bytes(EdgeHeader.APP_DATA, options.appData().toArray());
+        }
+        if (way.session().isPresent()) {
+            return Message.of(
+                    EdgeContentType.CONNECT,
+                    headers.build(),
+                    way.session().get().token());
+        }
+        headers.string(EdgeHeader.SERVICE_ID, service.id()).uint8(EdgeHeader.SERVICE_IDENTIFIER_TYPE, 0);
+        return Message.of(EdgeContentType.CONNECT_V2, headers.build(), ByteString.emptyByteString());
+    }
+
+    private static String marker() {
+        byte[] random = new byte[6];
+        RANDOM.nextBytes(random);
+        return Base64.getUrlEncoder().encodeToString(random);
+    }
+}

@@ -1,0 +1,191 @@
+package io.zitipekko.transport.verified;
+
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.secret.KeyExchange;
+import io.zitipekko.transport.secret.SessionKeys;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/** The key exchange of an identity's dials, verified or classic. Thread-safe; nothing blocks. */
+public final class DialingEnd {
+    /** How often to dial while the failure {@link VerificationException#isWorthAnotherDial is worth it}. */
+    public static final int ATTEMPTS = 3;
+
+    /** @param host empty unless it is verified */
+    public record Agreement(SessionKeys keys, Optional<VerifiedPeer> host) {}
+
+    private final LocalEnd local;
+    private final PeerChecks checks;
+    private final DialerSessions sessions = new DialerSessions();
+    private final long id = new SecureRandom().nextLong();
+    private final AtomicLong dials = new AtomicLong();
+
+    public DialingEnd(LocalEnd local) {
+        this.local = local;
+        this.checks = new PeerChecks(local);
+    }
+
+    /** Begins an encrypted dial. Fails with {@link VerificationException} if this end must verify, but cannot. */
+    public CompletionStage<Exchange> begin(DialTerms terms, Verification wanted) {
+        boolean required = wanted == Verification.REQUIRED;
+        return CompletableFuture.completedStage(wanted).thenCompose(mode -> {
+            Identity own = mode == Verification.OFF
+                    ? null
+                    : local.ready(required, "dialer").orElse(null);
+            return own == null
+                    ? CompletableFuture.completedStage(new Exchange(terms, null, false))
+                    : sessions.turn(terms.serviceId(), own, local.nanos().getAsLong())
+                            .thenApply(now -> new Exchange(terms, own, required));
+        });
+    }
+
+    /** The exchange of one dial. Close it when the dial has ended in any way. */
+    public final class Exchange implements AutoCloseable {
+        private final KeyExchange keys = KeyExchange.generate();
+        private final long number = dials.incrementAndGet();
+        private final String service;
+        private final byte[] terms;
+        private final @Nullable Identity own;
+        private final boolean required;
+        private final List<Session> offered;
+        private volatile boolean classic;
+
+        private Exchange(DialTerms dial, @Nullable Identity own, boolean required) {
+            this.service = dial.serviceId();
+            this.terms = dial.digest(keys.publicKey(), id, number);
+            this.own = own;
+            this.required = required;
+            this.offered = own == null ? List.of() : sessions.candidates(service);
+        }
+
+        /** For the header {@code PUBLIC_KEY}. */
+        public byte[] publicKey() {
+            return keys.publicKey();
+        }
+
+        /** For the header {@code CONNECTION_MARKER}, which routers pass on and classic hosts only log. */
+        public Optional<String> offer() {
+            return own == null
+                    ? Optional.empty()
+                    : Optional.of(new Offer(
+                                    id,
+                                    number,
+                                    offered.stream()
+                                            .map(session -> session.ticket(terms))
+                                            .toList())
+                            .text());
+        }
+
+        /**
+         * Takes the host's answer. After a failure the caller closes the circuit.
+         *
+         * @param answer its header {@code PUBLIC_KEY}
+         * @param wire used only for a handshake
+         * @param timeout for each further message of the host
+         */
+        public CompletionStage<Agreement> finish(byte[] answer, Supplier<Wire> wire, Duration timeout) {
+            return CompletableFuture.completedStage(answer).thenCompose(bytes -> {
+                if (own == null || !Step.isAnswer(bytes)) {
+                    return CompletableFuture.completedStage(classic(bytes));
+                }
+                Step step = Step.parse(ByteString.fromArrayUnsafe(bytes));
+                CompletionStage<Agreement> agreed = step instanceof Step.Accepted accepted
+                        ? resume(accepted)
+                        : handshake(own, step.as(Step.Records.class), wire.get(), timeout);
+                return agreed.exceptionally(failure -> {
+                    throw VerificationException.of(failure);
+                });
+            });
+        }
+
+        private Agreement classic(byte[] hostKey) {
+            classic = true;
+            if (required) {
+                throw new VerificationException("a verified connection is required, but the host answered without"
+                        + " proof: it or its router is too old or is OpenZiti's, or a router removed the proof");
+            }
+            return new Agreement(keys.asDialer(hostKey), Optional.empty());
+        }
+
+        private CompletionStage<Agreement> resume(Step.Accepted accepted) {
+            Session session = offered.stream()
+                    .filter(candidate -> candidate.isGenuine(accepted, terms))
+                    .findFirst()
+                    .orElseThrow(DialingEnd::forged);
+            return host(session).thenApply(host -> agreement(session, accepted, host));
+        }
+
+        private CompletionStage<Agreement> handshake(
+                Identity identity, Step.Records hello, Wire wire, Duration timeout) {
+            return CompletableFuture.supplyAsync(() -> new Handshake(identity, terms, false), local.handshakes())
+                    .thenComposeAsync(
+                            tls -> CompletableFuture.completedStage(hello)
+                                    .thenCompose(first -> {
+                                        wire.send(tls.answer(first.bytes()).encoded());
+                                        return wire.receive(timeout);
+                                    })
+                                    .thenApplyAsync(
+                                            last -> {
+                                                tls.answer(Step.parse(last)
+                                                        .as(Step.Records.class)
+                                                        .bytes());
+                                                return tls.session(local.nanos().getAsLong());
+                                            },
+                                            local.handshakes())
+                                    .whenComplete((session, failure) -> tls.close()),
+                            local.handshakes())
+                    .thenCompose(session -> host(session)
+                            .thenCompose(host -> wire.receive(timeout).handle((verdict, failure) -> {
+                                if (failure != null) {
+                                    throw VerificationException.of(failure);
+                                }
+                                return agreement(session, accepted(session, Step.parse(verdict)), host);
+                            })));
+        }
+
+        private Step.Accepted accepted(Session session, Step verdict) {
+            if (verdict instanceof Step.Refused refused) {
+                throw new VerificationException("the host refused: " + PlainText.of(refused.reason()), true);
+            }
+            Step.Accepted accepted = verdict.as(Step.Accepted.class);
+            if (!session.isGenuine(accepted, terms)) {
+                throw forged();
+            }
+            return accepted;
+        }
+
+        private CompletionStage<Optional<VerifiedPeer>> host(Session session) {
+            return checks.check(new PeerQuery(service, true, session.peer), required)
+                    .thenApply(host -> {
+                        sessions.used(service, session);
+                        return host;
+                    });
+        }
+
+        private Agreement agreement(Session session, Step.Accepted accepted, Optional<VerifiedPeer> host) {
+            return new Agreement(
+                    session.keys(terms, keys.asDialer(accepted.hostKey().toArray())), host);
+        }
+
+        @Override
+        public void close() {
+            keys.close();
+            if (own != null) {
+                sessions.ended(service, classic);
+            }
+        }
+    }
+
+    private static VerificationException forged() {
+        return new VerificationException("verification failed: the host's answer is not genuine");
+    }
+}

@@ -1,0 +1,222 @@
+package io.zitipekko.transport.verified;
+
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.secret.SecretStream;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies the dialers of an identity's services, before an application or a server sees them. Thread-safe; nothing blocks. */
+public final class HostingEnd {
+    /** Further first dials are classic, or refused if that is not allowed. */
+    static final int MAX_HANDSHAKES = 1024;
+
+    private static final int SESSIONS = 4096;
+    private static final int ROUTERS = 1024;
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(15);
+    /** How long a router that has dropped an answer is not tried again. */
+    private static final Duration OLD_ROUTER_PAUSE = Duration.ofMinutes(10);
+
+    private static final Admission CLASSIC = new Admission.Classic(ByteString.emptyByteString());
+
+    /**
+     * A dial as a router has delivered it. Nothing in it is proved.
+     *
+     * @param terms with the host's own service id and instance id
+     * @param marker the header {@code CONNECTION_MARKER}
+     * @param router name of that router
+     */
+    public record Request(DialTerms terms, Optional<byte[]> dialerKey, Optional<String> marker, String router) {}
+
+    /** @param window shared by all sessions with this dialer, because a dial has a ticket for each */
+    private record Known(Session session, long dialer, ReplayWindow window) {}
+
+    private final LocalEnd local;
+    private final PeerChecks checks;
+    private final Semaphore handshakes = new Semaphore(MAX_HANDSHAKES);
+    // Guarded by this.
+    private final Map<Long, Known> sessions = new Recent<>(SESSIONS);
+    /** Old routers of OpenZiti drop the answer to a dial. Only a handshake survives that, so tickets wait for one. */
+    private final Set<String> passingRouters = Collections.newSetFromMap(new Recent<>(ROUTERS));
+
+    private final Map<String, Long> oldRouters = new Recent<>(ROUTERS);
+
+    public HostingEnd(LocalEnd local) {
+        this.local = local;
+        this.checks = new PeerChecks(local);
+    }
+
+    /**
+     * Fails with the reason to refuse the dial. If {@code answer} was called, the circuit is already closed then.
+     *
+     * @param answer answers the dial with success and this {@code PUBLIC_KEY}; called only for a handshake
+     */
+    public CompletionStage<Admission> admit(Request dial, boolean required, Function<ByteString, Wire> answer) {
+        return CompletableFuture.completedStage(dial).thenCompose(request -> {
+            String marker = dial.marker().filter(Offer::isOffer).orElse(null);
+            byte[] key = dial.dialerKey().orElse(null);
+            if (marker == null || key == null) {
+                return classic(
+                        required,
+                        "the dialer offered no proof: it is too old or is OpenZiti's,"
+                                + " the service is not encrypted, or a router removed the proof");
+            }
+            Offer offer = Offer.parse(marker);
+            Identity own = local.ready(required, "host").orElse(null);
+            if (own == null || (!required && isOld(dial.router()))) {
+                return CompletableFuture.completedStage(CLASSIC);
+            }
+            Attempt attempt = new Attempt(dial, offer, key, own, required);
+            return attempt.resume()
+                    .orElseGet(() -> handshakes.tryAcquire()
+                            ? attempt.handshake(answer).whenComplete((admission, failure) -> handshakes.release())
+                            : classic(required, "the host has " + MAX_HANDSHAKES + " handshakes in progress"));
+        });
+    }
+
+    private static CompletionStage<Admission> classic(boolean required, String why) {
+        return required ? CompletableFuture.failedStage(notVerified(why)) : CompletableFuture.completedStage(CLASSIC);
+    }
+
+    private static VerificationException notVerified(String why) {
+        return new VerificationException("a verified connection is required, but " + why);
+    }
+
+    private synchronized boolean isOld(String router) {
+        Long since = oldRouters.get(router);
+        return since != null
+                && !passingRouters.contains(router)
+                && local.nanos().getAsLong() - since < OLD_ROUTER_PAUSE.toNanos();
+    }
+
+    private synchronized @Nullable Known known(long id, String router) {
+        return passingRouters.contains(router) ? sessions.get(id) : null;
+    }
+
+    private synchronized void keep(Session session, Offer offer, String router, Identity own) {
+        long now = local.nanos().getAsLong();
+        ReplayWindow window = sessions.values().stream()
+                .filter(old -> old.dialer() == offer.dialer()
+                        && old.session().peer.get(0).equals(session.peer.get(0)))
+                .map(Known::window)
+                .findFirst()
+                .orElseGet(ReplayWindow::new);
+        // The router may have held back this dial's tickets.
+        window.take(offer.number());
+        sessions.values().removeIf(old -> !old.session().serves(own, now));
+        sessions.put(session.id, new Known(session, offer.dialer(), window));
+        passingRouters.add(router);
+    }
+
+    private synchronized void droppedAnswer(String router) {
+        oldRouters.put(router, local.nanos().getAsLong());
+    }
+
+    private final class Attempt {
+        private final Request dial;
+        private final Offer offer;
+        private final byte[] dialerKey;
+        private final byte[] terms;
+        private final Identity own;
+        private final boolean required;
+
+        Attempt(Request dial, Offer offer, byte[] dialerKey, Identity own, boolean required) {
+            this.dial = dial;
+            this.offer = offer;
+            this.dialerKey = dialerKey;
+            this.terms = dial.terms().digest(dialerKey, offer.dialer(), offer.number());
+            this.own = own;
+            this.required = required;
+        }
+
+        /** Empty without a good ticket. A replayed or altered dial then fails in the handshake. */
+        Optional<CompletionStage<Admission>> resume() {
+            for (Offer.Ticket ticket : offer.tickets()) {
+                Known known = known(ticket.session(), dial.router());
+                if (known != null
+                        && known.session().serves(own, local.nanos().getAsLong())
+                        && known.session().isGenuine(ticket, terms)
+                        && known.window().take(offer.number())) {
+                    Runnable release = () -> known.window().release(offer.number());
+                    return Optional.of(admitted(known.session(), verdict -> {
+                                if (verdict instanceof Step.Refused) {
+                                    release.run();
+                                }
+                            })
+                            .whenComplete((admission, failure) -> {
+                                if (failure != null) {
+                                    release.run();
+                                }
+                            }));
+                }
+            }
+            return Optional.empty();
+        }
+
+        CompletionStage<Admission> handshake(Function<ByteString, Wire> answer) {
+            return CompletableFuture.supplyAsync(() -> new Handshake(own, terms, true), local.handshakes())
+                    .thenComposeAsync(
+                            tls -> CompletableFuture.completedStage(tls)
+                                    .thenApply(fresh -> answer.apply(fresh.answer(ByteString.emptyByteString())
+                                            .encoded()))
+                                    .thenCompose(wire -> proceed(tls, wire))
+                                    .whenComplete((admission, failure) -> tls.close()),
+                            local.handshakes());
+        }
+
+        private CompletionStage<Admission> proceed(Handshake tls, Wire wire) {
+            return wire.receive(HANDSHAKE_TIMEOUT)
+                    .thenComposeAsync(
+                            flight -> flight.size() == SecretStream.HEADER_BYTES
+                                    ? fallBack(flight)
+                                    : finish(tls, wire, flight),
+                            local.handshakes())
+                    .exceptionally(failure -> {
+                        VerificationException reason = VerificationException.of(failure);
+                        tell(wire, new Step.Refused(String.valueOf(reason.getMessage())));
+                        throw reason;
+                    });
+        }
+
+        /** The dialer got the key of the terminator instead of our answer, and has begun its stream. */
+        private CompletionStage<Admission> fallBack(ByteString header) {
+            if (required) {
+                throw notVerified("router '" + dial.router() + "' or the dialer's has removed the host's proof");
+            }
+            droppedAnswer(dial.router());
+            return CompletableFuture.completedStage(new Admission.Classic(header));
+        }
+
+        private CompletionStage<Admission> finish(Handshake tls, Wire wire, ByteString flight) {
+            Step.Records last =
+                    tls.answer(Step.parse(flight).as(Step.Records.class).bytes());
+            Session session = tls.session(local.nanos().getAsLong());
+            wire.send(last.encoded());
+            return admitted(session, verdict -> tell(wire, verdict)).thenApply(admission -> {
+                keep(session, offer, dial.router(), own);
+                return admission;
+            });
+        }
+
+        private CompletionStage<Admission> admitted(Session session, Consumer<Step> verdict) {
+            return checks.check(new PeerQuery(dial.terms().serviceId(), false, session.peer), required)
+                    .thenApply(dialer -> new Admission.Proved(session, terms, dialerKey, dialer, verdict));
+        }
+    }
+
+    private static void tell(Wire wire, Step verdict) {
+        wire.send(verdict.encoded());
+        if (verdict instanceof Step.Refused refused) {
+            wire.close(refused.reason());
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.zitipekko.transport.verified;
+
+import io.zitipekko.transport.identity.Identity;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * What an identity needs to verify its peers.
+ *
+ * @param identity its current certificate; empty while it has none
+ * @param controllers ask over the identity's own connection. The answer is empty if the peer is not allowed, and fails
+ *     if no controller has decided
+ * @param handshakes not the event loop
+ */
+public record LocalEnd(
+        Supplier<Optional<Identity>> identity,
+        Function<PeerQuery, CompletionStage<Optional<VerifiedPeer>>> controllers,
+        Executor handshakes,
+        LongSupplier nanos) {
+    /** The dispatcher for {@link #handshakes}. */
+    public static final String DISPATCHER = "ziti.tls-handshake";
+
+    /**
+     * The identity, if it can verify now.
+     *
+     * @throws VerificationException if it cannot, but must
+     */
+    Optional<Identity> ready(boolean required, String role) {
+        Optional<Identity> own = identity.get();
+        Optional<String> obstacle = own.isEmpty() ? Optional.of("it is not logged in") : Handshake.obstacle(own.get());
+        if (obstacle.isPresent() && required) {
+            throw new VerificationException("the " + role + " cannot verify connections: " + obstacle.get());
+        }
+        return obstacle.isPresent() ? Optional.empty() : own;
+    }
+}

@@ -1,0 +1,100 @@
+package io.zitipekko.transport.verified;
+
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The controllers' recent answers about peers. Only permissions are kept, so a new one counts at once. Thread-safe. */
+final class PeerChecks {
+    /** After this time an answer is still used, but requested again. */
+    static final Duration FRESH = Duration.ofSeconds(30);
+
+    static final Duration VALID = Duration.ofSeconds(60);
+    /** How long a connection that need not be verified waits for a controller. */
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int CAPACITY = 4096;
+
+    private record Request(CompletableFuture<Optional<VerifiedPeer>> answer, long nanos) {}
+
+    private record Allowed(VerifiedPeer peer, long nanos) {}
+
+    private final LocalEnd local;
+    // Guarded by this.
+    private final Map<PeerQuery, Allowed> allowed = new Recent<>(CAPACITY);
+    private final Map<PeerQuery, Request> requests = new Recent<>(CAPACITY);
+
+    PeerChecks(LocalEnd local) {
+        this.local = local;
+    }
+
+    /**
+     * Fails with {@link VerificationException} if a controller says no. If none answers, it fails if {@code required}, and
+     * is empty otherwise.
+     */
+    CompletionStage<Optional<VerifiedPeer>> check(PeerQuery query, boolean required) {
+        long now = local.nanos().getAsLong();
+        Allowed known;
+        synchronized (this) {
+            known = allowed.get(query);
+        }
+        if (known != null && now - known.nanos() < VALID.toNanos()) {
+            if (now - known.nanos() >= FRESH.toNanos()) {
+                request(query, now);
+            }
+            return CompletableFuture.completedStage(Optional.of(known.peer()));
+        }
+        Request request = request(query, now);
+        String role = query.hosts() ? "host" : "dialer";
+        return request.answer()
+                .copy()
+                .orTimeout((required ? TIMEOUT : PATIENCE).toNanos() - (now - request.nanos()), TimeUnit.NANOSECONDS)
+                .handle((peer, failure) -> {
+                    if (failure == null && peer.isEmpty()) {
+                        throw new VerificationException("verification failed: the " + role
+                                + "'s certificate belongs to no identity that may " + (query.hosts() ? "bind" : "dial")
+                                + " the service");
+                    }
+                    if (failure != null && required) {
+                        Throwable cause = Cause.of(failure);
+                        throw new VerificationException("verification failed: no controller has confirmed the " + role
+                                + ": " + (cause instanceof TimeoutException ? "timed out" : Explanation.of(cause)));
+                    }
+                    return failure == null ? peer : Optional.empty();
+                });
+    }
+
+    private Request request(PeerQuery query, long now) {
+        Request request = new Request(new CompletableFuture<>(), now);
+        synchronized (this) {
+            Request running = requests.get(query);
+            if (running != null && now - running.nanos() < TIMEOUT.toNanos()) {
+                return running;
+            }
+            requests.put(query, request);
+        }
+        CompletableFuture.completedStage(query).thenCompose(local.controllers()).whenComplete((peer, failure) -> {
+            synchronized (this) {
+                boolean latest = requests.remove(query, request);
+                if (failure == null && peer.isEmpty()) {
+                    allowed.remove(query);
+                } else if (failure == null && latest) {
+                    allowed.put(query, new Allowed(peer.get(), now));
+                }
+            }
+            if (failure == null) {
+                request.answer().complete(peer);
+            } else {
+                request.answer().completeExceptionally(failure);
+            }
+        });
+        return request;
+    }
+}

@@ -1,0 +1,68 @@
+package io.zitipekko.transport.verified;
+
+import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.channel.message.Results;
+import io.zitipekko.transport.control.ControlContentType;
+import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.pem.Pem;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks a controller whose certificate this is, and whether that identity may use a service.
+ *
+ * @param hosts whether the peer is the host, which must be allowed to bind. Otherwise it must be allowed to dial
+ * @param chain leaf first
+ */
+public record PeerQuery(String serviceId, boolean hosts, List<X509Certificate> chain) {
+    /** @throws IllegalArgumentException unless the text has some certificates */
+    public static PeerQuery of(String serviceId, boolean hosts, String pem) {
+        List<X509Certificate> chain;
+        try {
+            chain = pem.length() > 2 * Step.MAX_BYTES ? List.of() : Pem.certificates(pem);
+        } catch (InvalidIdentityException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        if (chain.isEmpty()) {
+            throw new IllegalArgumentException("expected: certificates as PEM, at most 64 KiB");
+        }
+        return new PeerQuery(serviceId, hosts, chain);
+    }
+
+    /** @throws IllegalArgumentException if the message is malformed */
+    public static PeerQuery from(Message request) {
+        return of(
+                request.headers().string(EdgeHeader.SERVICE_ID).orElse(""),
+                request.headers().bool(EdgeHeader.PEER_HOSTS),
+                request.bodyText());
+    }
+
+    /** The request of a router's tunneler. */
+    public Message toMessage() {
+        Headers headers = Headers.builder()
+                .string(EdgeHeader.SERVICE_ID, serviceId)
+                .bool(EdgeHeader.PEER_HOSTS, hosts)
+                .build();
+        return Message.of(ControlContentType.VERIFY_PEER, headers, Pem.write(chain));
+    }
+
+    public static Message reply(Optional<VerifiedPeer> peer) {
+        return Results.success(peer.map(known -> known.identityId() + "\n" + known.identityName())
+                .orElse(""));
+    }
+
+    /** @throws IllegalStateException if the controller has not decided */
+    public static Optional<VerifiedPeer> peerIn(Message reply) {
+        if (!Results.isSuccess(reply)) {
+            throw new IllegalStateException(reply.bodyText());
+        }
+        String text = reply.bodyText();
+        int end = text.indexOf('\n');
+        return end < 0
+                ? Optional.empty()
+                : Optional.of(new VerifiedPeer(text.substring(0, end), text.substring(end + 1)));
+    }
+}

@@ -1,0 +1,33 @@
+package io.zitipekko.transport.verified;
+
+import io.zitipekko.transport.control.PeerData;
+import io.zitipekko.transport.edge.EdgeHeader;
+import java.util.List;
+
+/** Whether an end verifies the other. */
+public enum Verification {
+    OFF,
+    /** If the other end can. A router can prevent it. */
+    PREFERRED,
+    REQUIRED;
+
+    /** A service with a config of this type requires verification. */
+    public static final String CONFIG_TYPE = "verified.v1";
+
+    /** Whether a dialer's data offers verification. */
+    public static boolean isOffered(PeerData ofDialer) {
+        return ofDialer.string(EdgeHeader.CONNECTION_MARKER)
+                .filter(Offer::isOffer)
+                .isPresent();
+    }
+
+    /** Whether a host's data takes up that offer. Only the two ends know whether the proof then holds. */
+    public static boolean isAnswered(PeerData ofHost) {
+        return ofHost.bytes(EdgeHeader.PUBLIC_KEY).filter(Step::isAnswer).isPresent();
+    }
+
+    /** Adds an offer to a dial that will be closed as soon as it is answered. */
+    public static PeerData offeredIn(PeerData ofDialer) {
+        return ofDialer.with(EdgeHeader.CONNECTION_MARKER, new Offer(0, 1, List.of()).text());
+    }
+}
