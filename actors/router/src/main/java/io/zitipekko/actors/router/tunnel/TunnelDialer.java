@@ -198,8 +198,8 @@ final class TunnelDialer implements EgressDialer {
             Flow<ByteString, ByteString, NotUsed> later = Flow.completionStageFlow(accepted)
                     .watchTermination((started, stream) -> {
                         // The server may have gone before the circuit's flow has started.
-                        stream.whenComplete((done, failure) ->
-                                accepted.minimalCompletionStage().thenRun(() -> local.abandonUnused("the server disconnected")));
+                        stream.whenComplete((done, failure) -> accepted.minimalCompletionStage()
+                                .thenRun(() -> local.abandonUnused("the server disconnected")));
                         return NotUsed.getInstance();
                     });
             return ServerConnection.join(system, address, server, reason -> {}, later)
