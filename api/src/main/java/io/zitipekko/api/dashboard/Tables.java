@@ -1,5 +1,6 @@
 package io.zitipekko.api.dashboard;
 
+import io.zitipekko.actors.controller.diagnosis.Connection;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
@@ -42,14 +43,14 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
     }
 
     /** @param dialers the identities that a Dial policy allows */
-    record ServiceRow(String name, Names roles, String problem, Names hosts, int dialers, int circuits) {}
+    record ServiceRow(String name, Names roles, String problem, Names hosts, String ends, int dialers, int circuits) {}
 
     record IdentityRow(String name, Names roles, boolean admin, String enrollment, String state) {}
 
     /** @param problem empty if dials may use it */
     record HostRow(String name, String router, String precedence, int cost, String problem) {}
 
-    record CircuitRow(String id, String client, String host, List<String> path, Instant createdAt) {}
+    record CircuitRow(String id, String client, String host, List<String> path, boolean verified, Instant createdAt) {}
 
     Found<Snapshot.Problem> problems() {
         return search.in(network.problems, problem -> Stream.of(problem.name(), problem.text()), Function.identity());
@@ -93,6 +94,7 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
                         Names.of(hostsOf(service)
                                 .filter(host -> host.problem().isEmpty())
                                 .map(HostRow::name)),
+                        Connection.ends(network.view, service),
                         network.view
                                 .policies()
                                 .identities(service.id(), PolicyType.DIAL)
@@ -130,6 +132,7 @@ record Tables(Snapshot network, FabricDirectory fabric, Search search, Instant n
                         tagged(circuit, "clientId"),
                         tagged(circuit, "hostId"),
                         circuit.nodes().stream().map(network::routerName).toList(),
+                        circuit.verified(),
                         circuit.createdAt()));
     }
 

@@ -1,5 +1,6 @@
 package io.zitipekko.api.metrics;
 
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -111,6 +112,12 @@ public final class ControllerMetrics implements AutoCloseable {
                         "ziti.circuits",
                         "Open circuits in the network",
                         () -> controller.fabric().circuits().size())
+                .gauge(
+                        "ziti.circuits.verified",
+                        "Open circuits whose ends verify each other, as the routers report",
+                        () -> controller.fabric().circuits().stream()
+                                .filter(CircuitStatus::verified)
+                                .count())
                 .gauge(
                         "ziti.log.index",
                         "Latest model index applied at this controller",

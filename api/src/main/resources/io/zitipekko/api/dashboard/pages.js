@@ -108,7 +108,7 @@ function routers() {
     ['Status', (row) => state(tone(row), label(row.problem || row.state))],
     ['Version', (row) => muted(row.version || '–')],
     ['Control TLS', (row) => (row.state === 'online' ? protection(row.tls) : muted('–'))],
-    ['SDKs, as it reports', (row) => (row.state === 'online' ? sdks(row.sdks) : muted('–'))],
+    ['SDKs, as reported', (row) => (row.state === 'online' ? sdks(row.sdks) : muted('–'))],
     ['Links', (row) => count(row.links), 'end'],
     ['Circuits', (row) => count(row.circuits), 'end'],
     ['Traffic', (row) => traffic(row.traffic), 'end'],
@@ -135,12 +135,13 @@ function links(router) {
 }
 
 function services() {
-  /** @type {Column<{name: string, roles: Names, problem: string, hosts: Names, dialers: number, circuits: number}>[]} */
+  /** @type {Column<{name: string, roles: Names, problem: string, hosts: Names, ends: string, dialers: number, circuits: number}>[]} */
   const columns = [
     ['Name', (row) => toService(row.name)],
     ['Status', (row) => health(row.problem, 'Hosted')],
     ['Hosts', (row) => tags(row.hosts)],
     ['Roles', (row) => tags(row.roles)],
+    ['Ends', (row) => protection(row.ends)],
     ['May dial', (row) => count(row.dialers), 'end'],
     ['Circuits', (row) => count(row.circuits), 'end'],
   ];
@@ -160,11 +161,12 @@ function oneService(name) {
   ];
   /** @type {Column<Identity>} */
   const explain = ['Check', (row) => link('Explain', 'explain', { identity: row.name, service: name }), 'end'];
-  /** @type {Column<{id: string, client: string, host: string, path: string[], createdAt: string}>[]} */
+  /** @type {Column<{id: string, client: string, host: string, path: string[], verified: boolean, createdAt: string}>[]} */
   const circuit = [
     ['Client', (row) => row.client || muted('–')],
     ['Path', (row) => el('span', {}, ...row.path.flatMap((router) => [muted(' → '), el('bdi', {}, router)]).slice(1))],
     ['Host', (row) => row.host || muted('–')],
+    ['Ends, as reported', (row) => protection(row.verified ? 'verified' : 'not verified')],
     ['Circuit', (row) => muted(row.id)],
     ['Opened', (row) => time(row.createdAt), 'end'],
   ];

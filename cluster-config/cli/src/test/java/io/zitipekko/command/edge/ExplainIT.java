@@ -3,6 +3,7 @@ package io.zitipekko.command.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.transport.xgress.CircuitId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
@@ -394,6 +395,24 @@ final class ExplainIT {
         }
     }
 
+    @Test
+    void onlyTheIdentityCanTryTheServerOfAVerifiedService() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+            String port = "tcp:" + server.getLocalPort();
+            run("expose", "lan", "--on", "router-b", "--to", port, "--allow", ALICE, "--via", "router-b", "--verified");
+            explainUntil("lan", answer -> answer.path("result").asText().equals("ok"));
+
+            Said said = say("explain", ALICE, "lan");
+            assertThat(said.code()).as(said.text()).isEqualTo(3);
+            assertThat(said.text()).contains("verification required", "explain -i IDENTITY_FILE lan");
+            Said own = say("explain", "-i", aliceFile(), "lan");
+            assertThat(own.code()).as(own.text()).isZero();
+            assertThat(own.text()).containsPattern("service +you +router-b +verified");
+        } finally {
+            run("unexpose", "lan");
+        }
+    }
+
     private static Said exposedAtTheRouter(String target) {
         run("expose", "lan", "--on", "router-b", "--to", target, "--allow", ALICE, "--via", "router-b");
         explainUntil("lan", answer -> answer.path("result").asText().equals("ok"));
@@ -458,11 +477,14 @@ final class ExplainIT {
         ZitiContext connected = await(ZitiContext.connect(system, alice));
         try (RouteTrace trace = await(connected.trace("db", DialOptions.DEFAULTS))) {
             assertThat(say("explain", ALICE, "db").text())
+                    .containsPattern("service +alice .* db1 +encrypted, verification optional")
                     .containsPattern("edge +alice .* router-a" + tls + "router-a")
                     .containsPattern("link +router-a +router-b" + tls + "router-[ab]")
                     .containsPattern("edge +db1 +router-b" + tls + "router-b")
                     .containsPattern("control +router-b +controller" + tls + "controller")
                     .containsPattern("api +you +controller" + tls + "controller");
+            assertThat(network.controller().context().fabric().circuit(new CircuitId(trace.connection().circuitId())))
+                    .hasValueSatisfying(circuit -> assertThat(circuit.verified()).isTrue());
             assertThatThrownBy(() -> await(host.get("diagnosis/connections?circuit="
                             + trace.connection().circuitId())))
                     .hasMessageContaining("no such open circuit of yours");
@@ -476,7 +498,8 @@ final class ExplainIT {
                     .containsPattern("edge +you +router 1" + tls + "you")
                     .containsPattern("link +router 1 +router 2" + tls)
                     .containsPattern("edge +host +router 2" + tls)
-                    .doesNotContain("db1", "router-b");
+                    .containsPattern("service +you +db1 +verified, post-quantum +you")
+                    .doesNotContain("router-b");
         }
     }
 

@@ -182,6 +182,7 @@ final class DashboardIT {
                 "one row is left", () -> !browser.awaitText(SERVICE).contains("unhosted"));
         browser.press("td a", Browser.ENTER);
         browser.awaitText("alice " + HOSTILE + " router-a → b " + HOSTILE + " db1");
+        browser.awaitText("Verified");
 
         browser.click("nav [href='#/identities']");
         browser.awaitText("db1\nOnline\nEnrolled #hosts");

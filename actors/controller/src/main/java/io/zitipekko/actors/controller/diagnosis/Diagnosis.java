@@ -234,16 +234,23 @@ public final class Diagnosis {
                     steps.addAll(last.steps());
                     return last.chosen()
                             .filter(any -> !own)
-                            .map(chosen -> connections(view, Optional.of(identity.id()), chosen, question.api()))
+                            .map(chosen -> connections(view, Optional.of(identity.id()), service, chosen, question.api()))
                             .orElse(CompletableFuture.completedStage(List.of()));
                 })
                 .thenApply(connections -> new Answer(steps, appData, connections));
     }
 
     private CompletionStage<List<Connection>> connections(
-            ModelView view, Optional<IdentityId> client, TerminatorSelection.Chosen chosen, NegotiatedTls api) {
+            ModelView view, Optional<IdentityId> client, Service service, TerminatorSelection.Chosen chosen, NegotiatedTls api) {
+        Connection ends = new Connection(
+                "service",
+                client.map(id -> Names.identity(view, id)).orElse("any client"),
+                Names.hostName(view, chosen.terminator()),
+                Connection.ends(view, service),
+                "its config");
         return new Connections(view, fabric, cluster, chosen.path(), true)
-                .all(client, Optional.of(chosen.terminator()), api);
+                .all(client, Optional.of(chosen.terminator()), api)
+                .thenApply(all -> Stream.concat(Stream.of(ends), all.stream()).toList());
     }
 
     /**
@@ -321,7 +328,7 @@ public final class Diagnosis {
                         && fabric.router(router.id()).isPresent())
                 .sorted(Comparator.comparing(EdgeRouter::name))
                 .limit(MOST_ROUTERS)
-                .map(router -> way(view, router, trials.select(router.id(), dial, Set.of()), api)
+                .map(router -> way(view, service, router, trials.select(router.id(), dial, Set.of()), api)
                         .toCompletableFuture())
                 .toList();
         return CompletableFuture.allOf(ways.toArray(CompletableFuture<?>[]::new))
@@ -329,7 +336,7 @@ public final class Diagnosis {
     }
 
     private CompletionStage<Way> way(
-            ModelView view, EdgeRouter from, TerminatorSelection.Outcome outcome, NegotiatedTls api) {
+            ModelView view, Service service, EdgeRouter from, TerminatorSelection.Outcome outcome, NegotiatedTls api) {
         List<Hop> hops = new ArrayList<>(List.of(new Hop(from.name(), null)));
         if (!(outcome instanceof TerminatorSelection.Chosen chosen)) {
             String text = ((TerminatorSelection.None) outcome).failure().text();
@@ -344,8 +351,7 @@ public final class Diagnosis {
                     .max(Comparator.naturalOrder());
             hops.add(new Hop(Names.router(view, path.nodes().get(i + 1)), latency.orElse(null)));
         }
-        IdentityId host = chosen.terminator().hostId();
-        String name = host == null ? chosen.terminator().address() : Names.identity(view, host);
-        return connections(view, Optional.empty(), chosen, api).thenApply(all -> new Way(hops, name, "", all));
+        String name = Names.hostName(view, chosen.terminator());
+        return connections(view, Optional.empty(), service, chosen, api).thenApply(all -> new Way(hops, name, "", all));
     }
 }

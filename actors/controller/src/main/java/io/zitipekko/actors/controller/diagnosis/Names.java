@@ -45,8 +45,12 @@ final class Names {
 
     /** Who hosts a terminator, and where. */
     static String host(ModelView view, Terminator terminator) {
+        return quoted(hostName(view, terminator)) + " at router " + quoted(router(view, terminator.routerId()));
+    }
+
+    /** The hosting identity, or the address of a terminator without one. */
+    static String hostName(ModelView view, Terminator terminator) {
         IdentityId host = terminator.hostId();
-        return quoted(host == null ? terminator.address() : identity(view, host)) + " at router "
-                + quoted(router(view, terminator.routerId()));
+        return host == null ? terminator.address() : identity(view, host);
     }
 }

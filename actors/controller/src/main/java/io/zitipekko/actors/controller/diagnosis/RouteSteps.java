@@ -4,6 +4,7 @@ import static io.zitipekko.actors.controller.diagnosis.Names.quoted;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.PATH;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.TARGET;
 
+import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
@@ -198,6 +199,13 @@ record RouteSteps(
         boolean datagrams = terminator.address().startsWith("udp:")
                 || target(Optional.ofNullable(terminator.hostId())).datagrams();
         return trials.attempt(dial, chosen).thenApply(result -> {
+            if (result.isEmpty() && VerifiedServices.requires(view, service)) {
+                // The identity itself has dialed with a proof before it asks.
+                return question.ownSession().isPresent() && !datagrams
+                        ? TARGET.ok("the host offers verification").open()
+                        : TARGET.unknown(host + " answered, but tries its server only for a verified client")
+                                .fix("Dial as the identity:", Fixes.line("explain", "-i", "IDENTITY_FILE", service.name()));
+            }
             if (result.isEmpty()) {
                 String udp = " accepted a trial connection, but UDP does not show whether its server is listening";
                 return datagrams

@@ -15,7 +15,7 @@ import java.util.Map;
  * @param clientId session id, identity id or router id of the dialer (protocol/03 section 8.2, last paragraph)
  * @param nodes routers from ingress to egress
  * @param links links between the nodes, in order
- * @param tags tags that the routers received
+ * @param tags tags that the routers received, and {@link #VERIFIED}
  * @param sockets unknown for a circuit of another controller
  */
 @RecordBuilder
@@ -31,9 +31,17 @@ public record CircuitStatus(
         Map<String, String> tags,
         CircuitSockets sockets)
         implements CircuitStatusBuilder.With {
+    /** The tag of a circuit whose ends verify each other. */
+    public static final String VERIFIED = "verified";
+
     public CircuitStatus {
         nodes = List.copyOf(nodes);
         links = List.copyOf(links);
         tags = Map.copyOf(tags);
+    }
+
+    /** Whether the host has taken up the dialer's offer to verify. This is the routers' word: only the ends have the proof. */
+    public boolean verified() {
+        return tags.containsKey(VERIFIED);
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.diagnosis;
 
+import io.zitipekko.transport.verified.VerifiedPeer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -26,7 +27,14 @@ final class ConnectionTable {
     static CompletionStage<ArrayNode> of(ZitiContext ziti, RouteTrace trace) {
         OutgoingConnection dialed = trace.connection();
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
-        add(rows, "service", SELF, "host", dialed.encrypted() ? "encrypted, not verified" : "not encrypted", SELF);
+        String unverified = dialed.encrypted() ? "encrypted, not verified" : "not encrypted";
+        add(
+                rows,
+                "service",
+                SELF,
+                dialed.verifiedHost().map(VerifiedPeer::identityName).orElse("host"),
+                dialed.verifiedHost().isPresent() ? "verified, post-quantum" : unverified,
+                SELF);
         add(rows, "edge", SELF, "router 1", trace.tls(), SELF);
         return ziti.get("diagnosis/connections?circuit=" + DialChoice.encoded(dialed.circuitId()))
                 .handle((known, failure) -> {

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
+import io.zitipekko.transport.verified.Verification;
+import java.util.HashMap;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
@@ -429,6 +431,10 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         staleRoutes.removeAll(plan().path().nodes());
         staleRoutes.forEach(r -> state.unroutes().unroute(r, id, true));
         Instant now = state.now();
+        if (Verification.isOffered(dial.clientData()) && Verification.isAnswered(peerData)) {
+            tags = new HashMap<>(tags);
+            tags.put(CircuitStatus.VERIFIED, "true");
+        }
         CircuitStatus status = new CircuitStatus(
                 id,
                 dial.clientId(),
