@@ -1,6 +1,5 @@
 package io.zitipekko.api.metrics;
 
-import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -14,6 +13,7 @@ import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
+import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.entity.EdgeRouter;

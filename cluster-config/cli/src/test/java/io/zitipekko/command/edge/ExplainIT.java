@@ -3,7 +3,6 @@ package io.zitipekko.command.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.zitipekko.transport.xgress.CircuitId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
@@ -20,6 +19,7 @@ import io.zitipekko.sdk.dial.RouteTrace;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.transport.xgress.CircuitId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -483,8 +483,12 @@ final class ExplainIT {
                     .containsPattern("edge +db1 +router-b" + tls + "router-b")
                     .containsPattern("control +router-b +controller" + tls + "controller")
                     .containsPattern("api +you +controller" + tls + "controller");
-            assertThat(network.controller().context().fabric().circuit(new CircuitId(trace.connection().circuitId())))
-                    .hasValueSatisfying(circuit -> assertThat(circuit.verified()).isTrue());
+            assertThat(network.controller()
+                            .context()
+                            .fabric()
+                            .circuit(new CircuitId(trace.connection().circuitId())))
+                    .hasValueSatisfying(
+                            circuit -> assertThat(circuit.verified()).isTrue());
             assertThatThrownBy(() -> await(host.get("diagnosis/connections?circuit="
                             + trace.connection().circuitId())))
                     .hasMessageContaining("no such open circuit of yours");

@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.diagnosis;
 
-import io.zitipekko.actors.model.policy.VerifiedServices;
-import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.policy.VerifiedServices;
 
 /**
  * One of the connections that a dial depends on.

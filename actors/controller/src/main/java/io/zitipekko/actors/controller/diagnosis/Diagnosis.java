@@ -234,14 +234,19 @@ public final class Diagnosis {
                     steps.addAll(last.steps());
                     return last.chosen()
                             .filter(any -> !own)
-                            .map(chosen -> connections(view, Optional.of(identity.id()), service, chosen, question.api()))
+                            .map(chosen ->
+                                    connections(view, Optional.of(identity.id()), service, chosen, question.api()))
                             .orElse(CompletableFuture.completedStage(List.of()));
                 })
                 .thenApply(connections -> new Answer(steps, appData, connections));
     }
 
     private CompletionStage<List<Connection>> connections(
-            ModelView view, Optional<IdentityId> client, Service service, TerminatorSelection.Chosen chosen, NegotiatedTls api) {
+            ModelView view,
+            Optional<IdentityId> client,
+            Service service,
+            TerminatorSelection.Chosen chosen,
+            NegotiatedTls api) {
         Connection ends = new Connection(
                 "service",
                 client.map(id -> Names.identity(view, id)).orElse("any client"),

@@ -4,7 +4,6 @@ import static io.zitipekko.actors.controller.diagnosis.Names.quoted;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.PATH;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.TARGET;
 
-import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
@@ -19,6 +18,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.transport.control.PeerData;
@@ -204,7 +204,9 @@ record RouteSteps(
                 return question.ownSession().isPresent() && !datagrams
                         ? TARGET.ok("the host offers verification").open()
                         : TARGET.unknown(host + " answered, but tries its server only for a verified client")
-                                .fix("Dial as the identity:", Fixes.line("explain", "-i", "IDENTITY_FILE", service.name()));
+                                .fix(
+                                        "Dial as the identity:",
+                                        Fixes.line("explain", "-i", "IDENTITY_FILE", service.name()));
             }
             if (result.isEmpty()) {
                 String udp = " accepted a trial connection, but UDP does not show whether its server is listening";

@@ -1,6 +1,5 @@
 package io.zitipekko.command.edge.diagnosis;
 
-import io.zitipekko.transport.verified.VerifiedPeer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -10,6 +9,7 @@ import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.dial.OutgoingConnection;
 import io.zitipekko.sdk.dial.RouteTrace;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.verified.VerifiedPeer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,5 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
-import io.zitipekko.transport.verified.Verification;
-import java.util.HashMap;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
@@ -35,9 +33,11 @@ import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.trace.Span;
 import io.zitipekko.transport.trace.TraceHeader;
+import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
