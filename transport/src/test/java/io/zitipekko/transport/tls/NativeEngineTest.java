@@ -279,6 +279,40 @@ class NativeEngineTest {
     }
 
     @Test
+    void refusesAServersRenegotiation() throws Exception {
+        try (EnginePair pair = new EnginePair(client(NODE), jdk(NODE, false, "TLSv1.2"))) {
+            pair.handshake();
+
+            pair.server.beginHandshake();
+
+            assertThatThrownBy(pair::handshake).hasMessageContaining("renegotiation");
+        }
+    }
+
+    @Test
+    void httpsSocketsDoNotTakeACutRecordForTheEnd() throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket listener = new ServerSocket(0, 1, loopback);
+                Socket tcp = new Socket(loopback, listener.getLocalPort());
+                Socket accepted = listener.accept();
+                SSLSocket client = SslContexts.secure(SslContexts.client(NODE), tcp, "localhost", tcp.getPort())) {
+            SSLSocket server = (SSLSocket) SslContexts.create(keyOf(NODE), ANYONE)
+                    .getSocketFactory()
+                    .createSocket(accepted, null, false);
+            FutureTask<?> cut = new FutureTask<>(() -> {
+                server.startHandshake();
+                accepted.getOutputStream().write(new byte[] {23, 3, 3, 0, 100, 1});
+                accepted.shutdownOutput();
+                return null;
+            });
+            new Thread(cut).start();
+
+            assertThatThrownBy(() -> client.getInputStream().read()).hasMessageContaining("middle of a TLS record");
+            cut.get();
+        }
+    }
+
+    @Test
     void followsThePeersKeyUpdates() throws Exception {
         try (EnginePair pair = new EnginePair(jdk(NODE, true, "TLSv1.3"), server(NODE, true))) {
             pair.handshake();

@@ -145,7 +145,10 @@ final class ConscryptHooks {
     /** Frees the native memory. */
     void free() {
         try {
-            FREE.invoke(engine);
+            // Conscrypt's session reads the native memory under this lock alone, on any thread.
+            synchronized (ssl) {
+                FREE.invoke(engine);
+            }
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Conscrypt's engine could not be freed", e);
         }

@@ -61,7 +61,12 @@ public final class EngineSocket extends SSLSocket {
             }
             while (!established) {
                 switch (engine.getHandshakeStatus()) {
-                    case NEED_TASK -> engine.getDelegatedTask().run();
+                    case NEED_TASK -> {
+                        Runnable task = engine.getDelegatedTask();
+                        if (task != null) { // null if another thread has just closed this socket
+                            task.run();
+                        }
+                    }
                     case NEED_WRAP ->
                         established = send(ByteBuffer.allocate(0)).getHandshakeStatus() == HandshakeStatus.FINISHED;
                     default -> {
@@ -98,6 +103,9 @@ public final class EngineSocket extends SSLSocket {
             received.compact().flip();
             int count = socket.getInputStream().read(received.array(), received.limit(), RECORD - received.limit());
             if (count < 0) {
+                if (established && received.hasRemaining()) {
+                    throw new SSLException("peer closed the connection in the middle of a TLS record");
+                }
                 // As the JDK does: many servers send no close_notify, and HTTP notices a cut response.
                 return false;
             }

@@ -25,6 +25,7 @@ final class NativeEngine extends ForwardingEngine {
     private static final int OVERHEAD = 64;
 
     private static final int CHANGE_CIPHER_SPEC = 20;
+    private static final int HANDSHAKE = 22;
     private static final int APPLICATION_DATA = 23;
 
     private enum Phase {
@@ -168,6 +169,10 @@ final class NativeEngine extends ForwardingEngine {
             hooks().give(from, size);
             phase = Phase.TASK;
             return result(Status.OK, size, 0);
+        }
+        if (type == HANDSHAKE) {
+            // Conscrypt's clients would follow, and run a handshake outside of a task.
+            throw new SSLException("peer asked for renegotiation, which is refused");
         }
         if (remaining(to, offset, length) < Math.min(size - HEADER, MAX_PLAIN)) {
             return result(Status.BUFFER_OVERFLOW, 0, 0);
