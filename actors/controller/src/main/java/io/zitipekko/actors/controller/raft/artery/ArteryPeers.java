@@ -172,7 +172,8 @@ public final class ArteryPeers {
         });
     }
 
-    private CompletableFuture<byte[]> ask(String nodeId, RaftOperation operation, byte[] body, Duration limit) {
+    /** Asks a member, and waits for this time instead of the operation's own. */
+    public CompletableFuture<byte[]> ask(String nodeId, RaftOperation operation, byte[] body, Duration limit) {
         return address(nodeId)
                 .map(address -> open.add(nodeId, askAt(address, operation, body, limit)))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IOException("'" + nodeId + "' is not a member")));

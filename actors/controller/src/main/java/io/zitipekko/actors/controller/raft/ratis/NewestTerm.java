@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.raft.artery.ArteryPeers;
 import io.zitipekko.actors.controller.raft.artery.RaftOperation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,6 +18,9 @@ import org.apache.ratis.proto.RaftProtos.TermIndexProto;
  * a deposed leader goes on answering until it steps down.
  */
 final class NewestTerm {
+    /** The longest election timeout, so that a cluster that can keep a leader can also confirm its state. */
+    private static final Duration ANSWER_WITHIN = RaftSettings.Timing.DEFAULT.electionMax();
+
     private NewestTerm() {}
 
     /** Completes with true once a majority of the voters has no entry after this term. Never fails. */
@@ -32,7 +36,7 @@ final class NewestTerm {
         CompletableFuture<Boolean> majority = new CompletableFuture<>();
         AtomicInteger agreed = new AtomicInteger();
         CompletableFuture<?>[] answers = voters.stream()
-                .map(voter -> peers.ask(voter, RaftOperation.NEWEST_ENTRY, new byte[0])
+                .map(voter -> peers.ask(voter, RaftOperation.NEWEST_ENTRY, new byte[0], ANSWER_WITHIN)
                         .thenAccept(body -> {
                             if (term(body) <= term && 2 * agreed.incrementAndGet() > voters.size()) {
                                 majority.complete(true);
