@@ -47,11 +47,11 @@ controller:
   storage: 2Gi
   # If empty, the cluster's default. It cannot be changed later.
   storageClass: ""
-  # Size of the Java heap. The memory limit must be about 500 MiB higher.
+  # Size of the Java heap. The memory limit must be twice as high, plus 500 MiB: TLS connections use memory outside the heap.
   heap: 1g
   resources:
     requests: { cpu: 250m, memory: 1Gi }
-    limits: { memory: 1536Mi }
+    limits: { memory: 2560Mi }
   nodeSelector: {}
   tolerations: []
   topologySpreadConstraints: []
@@ -77,7 +77,7 @@ router:
   heap: 1g
   resources:
     requests: { cpu: 250m, memory: 1Gi }
-    limits: { memory: 1536Mi }
+    limits: { memory: 2560Mi }
   nodeSelector: {}
   tolerations: []
   topologySpreadConstraints: []

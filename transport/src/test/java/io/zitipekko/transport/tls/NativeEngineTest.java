@@ -296,9 +296,8 @@ class NativeEngineTest {
                 Socket tcp = new Socket(loopback, listener.getLocalPort());
                 Socket accepted = listener.accept();
                 SSLSocket client = SslContexts.secure(SslContexts.client(NODE), tcp, "localhost", tcp.getPort())) {
-            SSLSocket server = (SSLSocket) SslContexts.create(keyOf(NODE), ANYONE)
-                    .getSocketFactory()
-                    .createSocket(accepted, null, false);
+            SSLSocket server = (SSLSocket)
+                    SslContexts.create(keyOf(NODE), ANYONE).getSocketFactory().createSocket(accepted, null, false);
             FutureTask<?> cut = new FutureTask<>(() -> {
                 server.startHandshake();
                 accepted.getOutputStream().write(new byte[] {23, 3, 3, 0, 100, 1});
