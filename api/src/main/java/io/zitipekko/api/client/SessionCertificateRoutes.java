@@ -36,7 +36,13 @@ final class SessionCertificateRoutes {
         this.context = context;
     }
 
-    record CertificateBody(@Nullable String csr) {}
+    /** @param refreshToken our own field (protocol/02 section 15.8) */
+    record CertificateBody(@Nullable String csr, @Nullable String refreshToken) {
+        @Override
+        public String toString() {
+            return "CertificateBody[***]";
+        }
+    }
 
     void addTo(ApiRoutes.Builder routes) {
         routes.post(PATH, Access.AUTHENTICATED, this::issue);
@@ -46,13 +52,14 @@ final class SessionCertificateRoutes {
     }
 
     private CompletionStage<ApiResponse> issue(RequestContext request) {
-        String csr = request.jsonAs(CertificateBody.class).csr();
+        CertificateBody wanted = request.jsonAs(CertificateBody.class);
+        String csr = wanted.csr();
         if (csr == null) {
             throw ApiErrors.required("csr");
         }
         return context.sessions()
                 .certificates()
-                .issue(context.session(request), csr)
+                .issue(context.session(request), csr, wanted.refreshToken())
                 .thenApply(issued -> {
                     ObjectNode body =
                             Envelope.created(PATH, issued.certificate().id().value());

@@ -14,9 +14,15 @@ import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.Credentials;
+import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.sdk.login.LoginKind;
 import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pki.AlternativeNames;
+import io.zitipekko.transport.pki.CertificateSubject;
+import io.zitipekko.transport.pki.Csr;
+import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.verified.PeerQuery;
 import io.zitipekko.transport.verified.VerifiedPeer;
@@ -31,10 +37,14 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Verified connections with a real controller, between SDKs and the tunnelers of routers. */
 final class VerifiedConnectionsIT {
@@ -79,20 +89,7 @@ final class VerifiedConnectionsIT {
 
     @Test
     void aPasswordLoginIsVerifiedByItsSessionCertificateUntilItLogsOut() {
-        ZitiIdentityFile file = overlay.client("bob");
-        overlay.management()
-                .create(
-                        "authenticators",
-                        JSON.createObjectNode()
-                                .put("method", "updb")
-                                .put("identityId", overlay.identityId("bob"))
-                                .put("username", "bob-login")
-                                .put("password", "bobs-password"));
-        ZitiContext bob = MiniOverlay.await(ZitiContext.connect(
-                overlay.applications(),
-                file,
-                new Credentials.Password("bob-login", "bobs-password"),
-                ZitiOptions.DEFAULTS));
+        ZitiContext bob = withPassword("bob", LoginKind.OIDC);
         List<X509Certificate> chain =
                 MiniOverlay.await(bob.apiSession()).routerIdentity().clientChain();
         PeerQuery query = new PeerQuery(overlay.service(MiniOverlay.ECHO), false, chain);
@@ -105,6 +102,47 @@ final class VerifiedConnectionsIT {
         }
 
         await().until(() -> ask(host, query).isEmpty());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OIDC", "LEGACY"})
+    void theTokenThatRoutersSeeYieldsNoCertificateThatProvesTheIdentity(LoginKind kind) {
+        ZitiContext user = withPassword("user-" + kind, kind);
+        ApiSession session = MiniOverlay.await(user.apiSession());
+        ControllerClient client =
+                new ControllerClient(controllers, SslContexts.client(session.routerIdentity()), MiniOverlay.PATIENCE);
+        ObjectNode body = JSON.createObjectNode()
+                .put(
+                        "csr",
+                        Csr.create(CertificateSubject.commonName("router"), AlternativeNames.NONE, KeyPairs.p256())
+                                .pem());
+
+        for (ObjectNode request : List.of(body, body.deepCopy().put("refreshToken", session.token()))) {
+            JsonNode issued =
+                    MiniOverlay.await(client.post("/current-api-session/certificates", request, session.token()));
+            List<X509Certificate> chain =
+                    Pem.certificates(issued.path("certificate").asText());
+
+            assertThat(ask(host, new PeerQuery(overlay.service(MiniOverlay.ECHO), false, chain)))
+                    .isEmpty();
+        }
+        MiniOverlay.await(user.close());
+    }
+
+    @Test
+    void aLegacyPasswordLoginConnectsOnlyWithoutVerification() {
+        ZitiContext erin = withPassword("erin", LoginKind.LEGACY);
+
+        try (OverlayCircuit circuit = overlay.open(erin, MiniOverlay.ECHO)) {
+            circuit.assertEchoes("hello");
+            assertThat(circuit.connection().verifiedHost()).isEmpty();
+            assertThatThrownBy(() -> MiniOverlay.await(Source.<ByteString>empty()
+                            .via(erin.outgoingConnection(MiniOverlay.ECHO, DialOptions.DEFAULTS.withVerified(true)))
+                            .runWith(Sink.ignore(), overlay.applications())))
+                    .hasMessageContaining("needs OIDC");
+        } finally {
+            MiniOverlay.await(erin.close());
+        }
     }
 
     @Test
@@ -177,6 +215,23 @@ final class VerifiedConnectionsIT {
                 }
             }
         }
+    }
+
+    private static ZitiContext withPassword(String name, LoginKind kind) {
+        ZitiIdentityFile file = overlay.client(name);
+        overlay.management()
+                .create(
+                        "authenticators",
+                        JSON.createObjectNode()
+                                .put("method", "updb")
+                                .put("identityId", overlay.identityId(name))
+                                .put("username", name + "-login")
+                                .put("password", "the-password"));
+        return MiniOverlay.await(ZitiContext.connect(
+                overlay.applications(),
+                file,
+                new Credentials.Password(name + "-login", "the-password"),
+                ZitiOptions.DEFAULTS.withLogin(ZitiOptions.DEFAULTS.login().withKind(kind))));
     }
 
     private static List<X509Certificate> chain(ZitiContext ziti) {

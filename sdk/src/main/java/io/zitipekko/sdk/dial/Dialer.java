@@ -256,7 +256,7 @@ public final class Dialer {
         return new Connect(way, service, options, exchanges, channels.tracer())
                 .run()
                 .thenApply(dialed -> {
-                    if (dialed.connection().verifiedHost().isEmpty()) {
+                    if (!service.requiresVerification()) {
                         catalog.recheck(service);
                     }
                     return dialed;

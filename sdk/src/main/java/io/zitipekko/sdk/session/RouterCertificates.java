@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -29,13 +30,17 @@ record RouterCertificates(ControllerClient client, TrustAnchors anchors, Clock c
     /** Controllers accept a session certificate in verified connections for twice as long. */
     private static final Duration LONGEST_USE = Duration.ofHours(12);
 
-    /** Gets a new certificate for the API session with this token. */
-    CompletionStage<Identity> issue(String token) {
+    /** Gets a new certificate for this API session. With its refresh token, it also counts in verified connections. */
+    CompletionStage<Identity> issue(LoggedIn login) {
         return CompletableFuture.supplyAsync(KeyPairs::p256, ForkJoinPool.commonPool())
                 .thenCompose(keys -> {
                     Csr csr = Csr.create(CertificateSubject.commonName("api-session"), AlternativeNames.NONE, keys);
                     ObjectNode body = JsonNodeFactory.instance.objectNode().put("csr", csr.pem());
-                    return client.post("/current-api-session/certificates", body, token)
+                    login.renewal().ifPresent(renewal -> body.put("refreshToken", renewal.token()));
+                    return client.post(
+                                    "/current-api-session/certificates",
+                                    body,
+                                    login.token().value())
                             .thenApply(data -> identity(keys, data));
                 });
     }

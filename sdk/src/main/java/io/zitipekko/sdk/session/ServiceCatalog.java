@@ -171,8 +171,8 @@ public final class ServiceCatalog {
     }
 
     /**
-     * Reads a remembered service again in the background, at most every few minutes. Call it after a connection that is
-     * not verified: the service may have come to require that, and a hostile router would not say so.
+     * Reads a remembered service again in the background, at most every few minutes. Call it after each dial: the
+     * service may have come to require verification, and a hostile router would not say so.
      */
     public void recheck(ServiceDetail service) {
         long now = System.nanoTime();

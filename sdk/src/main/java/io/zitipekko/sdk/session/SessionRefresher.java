@@ -210,7 +210,7 @@ public final class SessionRefresher {
             CompletionStage<Identity> identity = used instanceof Credentials.Certificate certificate
                     ? CompletableFuture.completedStage(certificate.identity())
                     : certificates
-                            .issue(loggedIn.token().value())
+                            .issue(loggedIn)
                             // Nobody would use this session, and each further attempt would open another one.
                             .exceptionallyCompose(failure -> Logout.of(client, loggedIn)
                                     .thenCompose(
@@ -406,7 +406,7 @@ public final class SessionRefresher {
         return credentials instanceof Credentials.Certificate || !certificates.isDue(session.routerIdentity())
                 ? CompletableFuture.completedStage(held)
                 : certificates
-                        .issue(session.token())
+                        .issue(held.login())
                         .thenApply(own -> new Held(
                                 held.login(),
                                 new ApiSession(

@@ -1,6 +1,8 @@
 package io.zitipekko.transport.verified;
 
+import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
@@ -61,10 +63,24 @@ final class Handshake implements AutoCloseable {
         if (!SslEngines.hasHybridGroup()) {
             return Optional.of("the native TLS engine does not load on this machine");
         }
+        if (isUnmarkedSessionCertificate(own.clientChain().get(0))) {
+            return Optional.of(
+                    "a login without a certificate needs OIDC, and a controller of ziti-pekko 0.2.0 or later");
+        }
         String algorithm = own.clientKey().getAlgorithm();
         return algorithm.startsWith("EC") || algorithm.equals("RSA")
                 ? Optional.empty()
                 : Optional.of("its key is of type " + algorithm + " (expected: EC or RSA)");
+    }
+
+    private static boolean isUnmarkedSessionCertificate(X509Certificate leaf) {
+        try {
+            String name = CertificateNames.spiffeId(leaf).map(SpiffeId::path).orElse("");
+            return name.contains("/apiSessionCertificate/") && !name.endsWith(Verification.SESSION_CERTIFICATE_MARK);
+        } catch (UntrustedPeerException malformed) {
+            // Controllers issue no such names. They judge this certificate when the peer asks.
+            return false;
+        }
     }
 
     /** Takes the peer's flight, and returns ours. */

@@ -14,6 +14,12 @@ public enum Verification {
     /** A service with a config of this type requires verification. */
     public static final String CONFIG_TYPE = "verified.v1";
 
+    /**
+     * Ends the name of a session certificate that was issued against the session's refresh token. No other one proves an
+     * identity, because routers see the session's token, and can get a certificate with it.
+     */
+    public static final String SESSION_CERTIFICATE_MARK = "-verified";
+
     /** Whether a dialer's data offers verification. */
     public static boolean isOffered(PeerData ofDialer) {
         return ofDialer.string(EdgeHeader.CONNECTION_MARKER)

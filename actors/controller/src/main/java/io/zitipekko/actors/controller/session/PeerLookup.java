@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -13,7 +14,6 @@ import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
-import io.zitipekko.actors.model.policy.ApiSessionValidity;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
@@ -23,13 +23,16 @@ import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.ProvedPaths;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.verified.PeerQuery;
+import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.verified.VerifiedPeer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -41,19 +44,28 @@ public final class PeerLookup {
     private static final Duration SESSION_CERTIFICATE_AGE = Duration.ofDays(1);
 
     private static final Pattern SESSION_NAME =
-            Pattern.compile("/identity/([^/]+)/apiSession/([^/]+)/apiSessionCertificate/([^/]+)");
+            Pattern.compile("/identity/([^/]+)/apiSession/([^/]+)/apiSessionCertificate/([^/]+)"
+                    + Verification.SESSION_CERTIFICATE_MARK);
 
     private final Model model;
     private final CertificateLogin logins;
     private final ProvedPaths issued;
     private final BoundedWork work;
+    private final Supplier<CompletionStage<Boolean>> catchUp;
     private final InstantSource clock;
 
-    public PeerLookup(Model model, NetworkCa authority, BoundedWork work, InstantSource clock) {
+    /** @param catchUp completes with true when this controller has all committed changes, and with false without a quorum */
+    public PeerLookup(
+            Model model,
+            NetworkCa authority,
+            BoundedWork work,
+            Supplier<CompletionStage<Boolean>> catchUp,
+            InstantSource clock) {
         this.model = model;
         this.logins = new CertificateLogin(authority);
         this.issued = new ProvedPaths(authority.rootsAndIntermediates());
         this.work = work;
+        this.catchUp = catchUp;
         this.clock = clock;
     }
 
@@ -62,8 +74,23 @@ public final class PeerLookup {
         return allows(model.view(), asker, query.serviceId(), !query.hosts());
     }
 
-    /** Empty, whatever the reason, unless the certificate is of an identity that may use the service as the query says. */
+    /**
+     * Empty, whatever the reason, unless the certificate is of an identity that may use the service as the query says. Only
+     * an up-to-date controller says no, because the peer may have enrolled or renewed at another one. Any other fails.
+     */
     public CompletionStage<Optional<VerifiedPeer>> find(PeerQuery query) {
+        return known(query)
+                .thenCompose(peer -> peer.isPresent()
+                        ? CompletableFuture.completedStage(peer)
+                        : catchUp.get()
+                                .thenCompose(current -> current
+                                        ? known(query)
+                                        : CompletableFuture.failedStage(new ModelException(
+                                                ModelException.Kind.NO_LEADER,
+                                                "this controller does not know the peer, but may be out of date"))));
+    }
+
+    private CompletionStage<Optional<VerifiedPeer>> known(PeerQuery query) {
         return work.run(() -> {
             ModelView view = model.view();
             Instant now = clock.instant();
@@ -105,7 +132,7 @@ public final class PeerLookup {
                 .filter(identity -> identity.type().equals(Identities.TYPE_ROUTER));
     }
 
-    /** The identity of a login with a password or an external JWT, as long as its session stands. */
+    /** The identity of an OIDC login with a password or an external JWT, as long as its session stands. */
     private static Optional<Identity> ofSession(PeerIdentity peer, ModelView view, Instant now) {
         Matcher name = SESSION_NAME.matcher(peer.spiffeId().map(SpiffeId::path).orElse(""));
         if (!name.matches() || !EntityId.isPossible(name.group(1)) || !EntityId.isPossible(name.group(2))) {
@@ -113,16 +140,10 @@ public final class PeerLookup {
         }
         IdentityId identity = new IdentityId(name.group(1));
         ApiSessionId session = new ApiSessionId(name.group(2));
-        boolean stored = TimeOrderedIds.madeAt(session.value()).isPresent();
-        boolean stands = stored
-                ? view.get(io.zitipekko.actors.model.type.ApiSessions.TYPE, session)
-                        .filter(known -> known.certFingerprints().contains(peer.fingerprint()))
-                        .filter(known -> ApiSessionValidity.carries(view, known))
-                        .isPresent()
-                : TimeOrderedIds.madeAt(name.group(3))
-                        .filter(made -> now.isBefore(made.plus(SESSION_CERTIFICATE_AGE)))
-                        .filter(made -> new TokenAccess(List.of(), session, identity, List.of(), made).stands(view))
-                        .isPresent();
+        boolean stands = TimeOrderedIds.madeAt(name.group(3))
+                .filter(made -> now.isBefore(made.plus(SESSION_CERTIFICATE_AGE)))
+                .filter(made -> new TokenAccess(List.of(), session, identity, List.of(), made).stands(view))
+                .isPresent();
         return stands ? view.get(Identities.TYPE, identity) : Optional.empty();
     }
 }

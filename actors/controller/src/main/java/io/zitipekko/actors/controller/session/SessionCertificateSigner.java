@@ -12,6 +12,7 @@ import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.Csr;
+import io.zitipekko.transport.verified.Verification;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -41,14 +42,18 @@ public final class SessionCertificateSigner {
     /**
      * Signs a certificate. The stage fails with {@link io.zitipekko.actors.controller.enrollment.EnrollmentException}
      * for an unusable request, and with {@link BoundedWork.Overloaded} if too many requests wait.
+     *
+     * @param marked whether it also proves the identity in verified connections
      */
-    public CompletionStage<Signed> sign(IdentityId identity, ApiSessionId session, String csrPem, Duration lifetime) {
+    public CompletionStage<Signed> sign(
+            IdentityId identity, ApiSessionId session, String csrPem, Duration lifetime, boolean marked) {
         return signing.run(() -> {
             Csr csr = CertificateRequests.parse(csrPem);
             ApiSessionCertificateId id = new ApiSessionCertificateId(ids.next());
             SpiffeId name = new SpiffeId(
                     authority.trustDomain(),
-                    "/identity/" + identity + "/apiSession/" + session + "/apiSessionCertificate/" + id);
+                    "/identity/" + identity + "/apiSession/" + session + "/apiSessionCertificate/" + id
+                            + (marked ? Verification.SESSION_CERTIFICATE_MARK : ""));
             X509Certificate leaf = authority
                     .signing()
                     .issueClient(

@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.cleanup.LeaderWork;
 import io.zitipekko.actors.controller.cleanup.OrphanReaper;
 import io.zitipekko.actors.controller.cleanup.Presence;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.cluster.QuorumRounds;
 import io.zitipekko.actors.controller.enrollment.AuthenticatorRenewals;
 import io.zitipekko.actors.controller.enrollment.EnrollmentTokens;
 import io.zitipekko.actors.controller.enrollment.Enrollments;
@@ -195,7 +196,8 @@ public record SessionServices(
                 .revocations(new TokenRevocations(model, settings.longestToken(), clock))
                 .serviceSessions(new ServiceSessions(model, serviceTokens, ids, identities, events, clock))
                 .postures(new PostureReports(model, identities, clock))
-                .certificates(new SessionCertificates(model, settings.authority(), certificateSigner, clock))
+                .certificates(
+                        new SessionCertificates(model, settings.authority(), certificateSigner, accessTokens, clock))
                 .certificateSigner(certificateSigner)
                 .serviceSessionTokens(serviceTokens)
                 .dialAuthorizer(
@@ -207,6 +209,7 @@ public record SessionServices(
                                 system.dispatchers().lookup(DispatcherSelector.fromConfig("ziti.certificate-signing")),
                                 WAITING_FOR_PEERS,
                                 "peer verification"),
+                        new QuorumRounds(cluster)::confirmCurrent,
                         clock))
                 .serviceChanges(new ServiceChanges(model, identities.snapshots()::devices, clock))
                 .enrollments(new Enrollments(

@@ -254,7 +254,7 @@ public final class TokenGrants {
         if (csrPem == null) {
             return CompletableFuture.completedFuture(new Certified(claims, null));
         }
-        return signer.sign(claims.identityId(), claims.apiSessionId(), csrPem, CERTIFICATE_LIFETIME)
+        return signer.sign(claims.identityId(), claims.apiSessionId(), csrPem, CERTIFICATE_LIFETIME, false)
                 .handle((signed, failure) -> {
                     if (failure == null) {
                         List<Fingerprint> proofs = new ArrayList<>(2);

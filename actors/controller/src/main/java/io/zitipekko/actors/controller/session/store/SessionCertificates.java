@@ -18,6 +18,9 @@ import io.zitipekko.actors.model.id.ApiSessionCertificateId;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.ApiSessions;
+import io.zitipekko.actors.token.InvalidTokenException;
+import io.zitipekko.actors.token.oidc.OidcClaims;
+import io.zitipekko.actors.token.oidc.OidcTokens;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.pem.Pem;
 import java.security.cert.X509Certificate;
@@ -31,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Certificates of API sessions. A session sees only its own ones (protocol/05 section 5.6, GHSA-6v5r-p2wr-q492).
@@ -49,12 +53,15 @@ public final class SessionCertificates {
     private final Model model;
     private final NetworkCa authority;
     private final SessionCertificateSigner signer;
+    private final OidcTokens tokens;
     private final InstantSource clock;
 
-    public SessionCertificates(Model model, NetworkCa authority, SessionCertificateSigner signer, InstantSource clock) {
+    public SessionCertificates(
+            Model model, NetworkCa authority, SessionCertificateSigner signer, OidcTokens tokens, InstantSource clock) {
         this.model = model;
         this.authority = authority;
         this.signer = signer;
+        this.tokens = tokens;
         this.clock = clock;
     }
 
@@ -65,11 +72,27 @@ public final class SessionCertificates {
      *     unusable
      */
     public CompletionStage<Issued> issue(AuthenticatedSession session, String csrPem) {
-        return signer.sign(session.identity().id(), session.session().id(), csrPem, LIFETIME)
+        return issue(session, csrPem, null);
+    }
+
+    /** @param refreshToken if it is the session's, the certificate also counts in verified connections */
+    public CompletionStage<Issued> issue(AuthenticatedSession session, String csrPem, @Nullable String refreshToken) {
+        boolean marked = refreshToken != null && isRefreshTokenOf(session, refreshToken);
+        return signer.sign(session.identity().id(), session.session().id(), csrPem, LIFETIME, marked)
                 .thenApply(signed -> issued(session, signed))
                 .thenCompose(issued -> session.access().isPresent()
                         ? CompletableFuture.completedFuture(issued)
                         : store(session, issued, TRIES).thenApply(done -> issued));
+    }
+
+    private boolean isRefreshTokenOf(AuthenticatedSession session, String token) {
+        try {
+            OidcClaims claims = tokens.verify(token, OidcClaims.Type.REFRESH);
+            return claims.apiSessionId().equals(session.session().id())
+                    && claims.identityId().equals(session.identity().id());
+        } catch (InvalidTokenException invalid) {
+            return false;
+        }
     }
 
     private Issued issued(AuthenticatedSession session, SessionCertificateSigner.Signed signed) {
