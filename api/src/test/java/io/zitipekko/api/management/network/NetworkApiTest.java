@@ -188,7 +188,8 @@ class NetworkApiTest {
                 .id();
 
         assertThat(apply("{}", ", 'unexpose': ['mail']").at("/counts/delete").asInt())
-                .isEqualTo(Exposure.PARTS);
+                .as("the service, two configs and four policies")
+                .isEqualTo(7);
 
         world.get("services/" + copy).ok();
         world.get("identities/" + server).ok();
