@@ -78,6 +78,8 @@ public final class ZitiSockets implements AutoCloseable {
     private final AddressDial addresses;
     private final Set<BlockingEnd> open = ConcurrentHashMap.newKeySet();
     private final Set<ServiceBinding> hosted = ConcurrentHashMap.newKeySet();
+    /** A stream that starts while its actor system dies never runs, so nothing else would end its dial. */
+    private final Set<CompletableFuture<?>> dialing = ConcurrentHashMap.newKeySet();
     /** Whether the own actor system has ended or is about to end. Streams could not start there. */
     private volatile boolean ended;
 
@@ -166,6 +168,7 @@ public final class ZitiSockets implements AutoCloseable {
             LOG.error("a fatal error on an SDK thread closed the login and all its sockets");
             ziti.close();
         }
+        dialing.forEach(dial -> dial.completeExceptionally(loggedOut()));
     }
 
     /** Whether the log-in is over, so that new sockets fail. */
@@ -366,9 +369,17 @@ public final class ZitiSockets implements AutoCloseable {
             return CompletableFuture.failedStage(ended ? loggedOut() : new SocketException("Socket closed"));
         }
         DialOptions limited = timeoutMillis > 0 ? options.withTimeout(Duration.ofMillis(timeoutMillis)) : options;
-        return ziti.outgoingConnection(service, limited)
+        CompletableFuture<?> dial = ziti.outgoingConnection(service, limited)
                 .joinMat(joined(end), Keep.left())
-                .run(system);
+                .run(system)
+                .toCompletableFuture()
+                .copy();
+        dialing.add(dial);
+        var unused = dial.whenComplete((connected, failure) -> dialing.remove(dial));
+        if (ended) {
+            dial.completeExceptionally(loggedOut());
+        }
+        return dial;
     }
 
     /**
