@@ -122,7 +122,7 @@ public final class SessionRefresher {
         this.listener = listener;
     }
 
-    /** The config types of the log-in. */
+    /** The config types of the login. */
     List<String> configTypes() {
         return configTypes;
     }

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps an engine's terminators as the identities' services want them, and ranks them by their health checks. The engine
- * starts one and restarts it after a failure: the terminators stay in their table, and their checks begin anew.
+ * starts one and restarts it after a failure: the terminators stay in their table, and their checks restart.
  */
 public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(TunnelHosting.class);
@@ -178,7 +178,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
         }
     }
 
-    /** Starts the terminator's checks anew. */
+    /** Restarts the terminator's checks. */
     private void check(Place place, Wanted terminator) {
         stopChecks(place);
         if (terminator.config().checks().isEmpty()) {

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens the ports of services while the policies let an identity dial them. The engine starts one and restarts it after a
- * failure, which opens the ports anew.
+ * failure, which reopens the ports.
  */
 public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(ServicePorts.class);

@@ -42,7 +42,7 @@ final class ResolvedLink implements Registration {
 
     /**
      * The inode of a socket at which systemd-resolved listens, which changes when it restarts. These tables show only our
-     * network namespace. In another one, the number of our interface would stand for a stranger's.
+     * network namespace. In another one, our interface index would name another interface.
      */
     static Optional<String> instance(Machine machine) {
         if (Files.exists(machine.root().resolve(SOCKET))) {

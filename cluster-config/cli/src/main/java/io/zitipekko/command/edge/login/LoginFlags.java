@@ -177,7 +177,7 @@ public final class LoginFlags {
         String trusted = site.caPem();
         KeyFiles keys = keys();
         SSLContext tls = keys.tls(trusted);
-        // The session of a log-in by password or token is valid without a certificate.
+        // The session of a login by password or token is valid without a certificate.
         KeyFiles shown = credentials instanceof Credentials.Certificate ? keys : KeyFiles.NONE;
         LoginOptions options = proof.login(url, tls);
         SecondTokens seconds = new SecondTokens(options.tokens(), Clock.systemUTC());
@@ -192,7 +192,7 @@ public final class LoginFlags {
         } catch (CompletionException e) {
             Throwable cause = ZitiException.unwrapped(e);
             if (cause.getCause() instanceof CommandFailure own) {
-                // Our own dialog with the user or the provider failed, not the log-in at the controller.
+                // Our own dialog with the user or the provider failed, not the login at the controller.
                 throw own;
             }
             throw new CommandFailure(
