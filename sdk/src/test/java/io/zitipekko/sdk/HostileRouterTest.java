@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
@@ -234,6 +235,25 @@ class HostileRouterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void aLaterDialsAnswerWithAnotherKeyIsRefused(boolean weak) {
+        host(identity("server"), BindOptions.DEFAULTS);
+        ZitiContext alice = identity("alice");
+        echo(alice, VERIFIED);
+        router.tampering = new FakeRouter.Tampering() {
+            @Override
+            public byte[] hostKey(byte[] toDialer) {
+                byte[] key = weak ? new byte[32] : KeyExchange.generate().publicKey();
+                // It follows the kind and the session id.
+                System.arraycopy(key, 0, toDialer, 1 + Long.BYTES, key.length);
+                return toDialer;
+            }
+        };
+
+        assertThatThrownBy(() -> echo(alice, VERIFIED)).hasMessageContaining("not genuine");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void aReflectedHandshakeFails(boolean toHost) {
         host(identity("server"), BindOptions.DEFAULTS);
         router.tampering = new FakeRouter.Tampering() {
@@ -336,9 +356,77 @@ class HostileRouterTest {
                 .hasMessageContaining("refused: host: the server is down");
     }
 
-    /** An identity that the controller lets dial and bind. */
+    @Test
+    void endsWithRsaKeysVerifyEachOther() {
+        KeyPair rsa = KeyPairs.rsa(2048);
+        host(identity("server", rsa), BindOptions.DEFAULTS);
+        ZitiContext alice = identity("alice", rsa);
+
+        for (int dial = 0; dial < 2; dial++) {
+            assertThat(echo(alice, VERIFIED)).isEqualTo(SECRET);
+
+            assertThat(dialed.verifiedHost()).map(VerifiedPeer::identityName).contains("server");
+            assertThat(accepted.get(dial).verifiedDialer())
+                    .map(VerifiedPeer::identityName)
+                    .contains("alice");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void datagramsKeepTheirBoundaries(boolean ownFlowControl) {
+        router.letsCircuitsEndInSdks = ownFlowControl;
+        hostDatagrams();
+        ZitiContext alice = identity("alice");
+        // Among them the lengths of a stream header and of the last message.
+        List<ByteString> datagrams = Stream.of(1, 7, 17, 24, 65_507, 1)
+                .map(HostileRouterTest::datagram)
+                .toList();
+
+        for (int dial = 0; dial < 2; dial++) {
+            assertThat(echoDatagrams(alice, datagrams)).isEqualTo(datagrams);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aDatagramThatTheRouterDropsFailsTheConnection(int dropped) {
+        hostDatagrams();
+        router.tampering = new FakeRouter.Tampering() {
+            @Override
+            public ByteString payload(boolean fromDialer, ByteString body) {
+                return !fromDialer && body.size() == dropped + 17 ? ByteString.emptyByteString() : body;
+            }
+        };
+
+        assertThatThrownBy(() -> echoDatagrams(identity("alice"), List.of(datagram(1), datagram(2))))
+                .hasMessageContaining("altered or is out of order");
+    }
+
+    private void hostDatagrams() {
+        get(identity("server")
+                .bind("echo", BindOptions.DEFAULTS.withVerified(true))
+                .to(Sink.foreach(connection ->
+                        connection.datagrams().join(Flow.of(ByteString.class)).run(KIT.system())))
+                .run(KIT.system()));
+    }
+
+    private static List<ByteString> echoDatagrams(ZitiContext dialer, List<ByteString> datagrams) {
+        return get(Source.from(datagrams)
+                .via(dialer.outgoingDatagrams("echo", VERIFIED))
+                .runWith(Sink.seq(), KIT.system()));
+    }
+
+    private static ByteString datagram(int size) {
+        return ByteString.fromString("x".repeat(size));
+    }
+
     private ZitiContext identity(String name) {
-        KeyPair pair = KeyPairs.p256();
+        return identity(name, KeyPairs.p256());
+    }
+
+    /** An identity that the controller lets dial and bind. */
+    private ZitiContext identity(String name, KeyPair pair) {
         X509Certificate leaf = KEYS.authority.issueClient(
                 CertificateSubject.of(name, pair.getPublic(), AlternativeNames.NONE), Duration.ofDays(1));
         controller.verifies = true;

@@ -7,14 +7,17 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.ConfigFactory;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
+import io.zitipekko.local.ThirdPartyCa;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.login.LoginKind;
 import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.transport.address.FreePorts;
@@ -28,15 +31,22 @@ import io.zitipekko.transport.verified.PeerQuery;
 import io.zitipekko.transport.verified.VerifiedPeer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -169,22 +179,7 @@ final class VerifiedConnectionsIT {
     void theTunnelersOfRoutersAreVerifiedEnds() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 50, LOOPBACK)) {
             server.setSoTimeout((int) MiniOverlay.PATIENCE.toMillis());
-            ObjectNode service = JSON.createObjectNode().put("name", "proxied").put("encryptionRequired", true);
-            service.putArray("configs")
-                    .add(config("verified.v1", JSON.createObjectNode()))
-                    .add(config(
-                            "host.v1",
-                            JSON.createObjectNode()
-                                    .put("protocol", "tcp")
-                                    .put("address", "127.0.0.1")
-                                    .put("port", server.getLocalPort())));
-            service.putArray("roleAttributes").add("dialable");
-            overlay.management().create("services", service);
-            allow(MiniOverlay.HOST_ROUTER, "Bind");
-            LocalNetwork.awaitUntil("the tunneler's terminator", () -> !overlay.management()
-                    .list("terminators", "binding = \"tunnel\"")
-                    .path("data")
-                    .isEmpty());
+            hostAtRouter("proxied", "tcp", server.getLocalPort());
 
             try (OverlayCircuit circuit = overlay.open(overlay.connect(overlay.client("dave")), "proxied");
                     Socket served = server.accept()) {
@@ -196,7 +191,7 @@ final class VerifiedConnectionsIT {
                         .contains(NetworkHome.routerName(MiniOverlay.HOST_ROUTER));
             }
 
-            allow(MiniOverlay.CLIENT_ROUTER, "Dial");
+            allow(MiniOverlay.CLIENT_ROUTER, "Dial", "proxied");
             for (int dial = 0; dial < 2; dial++) {
                 try (Socket client = await().atMost(MiniOverlay.PATIENCE)
                                 .ignoreExceptions()
@@ -215,6 +210,152 @@ final class VerifiedConnectionsIT {
                 }
             }
         }
+    }
+
+    @Test
+    void datagramsReachAUdpServerBehindARoutersTunneler() throws Exception {
+        try (DatagramSocket server = new DatagramSocket(0, LOOPBACK)) {
+            server.setSoTimeout((int) MiniOverlay.PATIENCE.toMillis());
+            hostAtRouter("udp", "udp", server.getLocalPort());
+            ZitiContext client = overlay.connect(overlay.client("frank"));
+            List<ByteString> datagrams = List.of(ByteString.fromString("?"), ByteString.fromString("x".repeat(8000)));
+
+            for (int dial = 0; dial < 2; dial++) {
+                CompletionStage<List<ByteString>> answers = Source.from(datagrams)
+                        .concat(Source.never())
+                        .via(client.outgoingDatagrams("udp"))
+                        .take(datagrams.size())
+                        .runWith(Sink.seq(), overlay.applications());
+                for (ByteString sent : datagrams) {
+                    DatagramPacket packet = new DatagramPacket(new byte[9000], 9000);
+                    server.receive(packet);
+                    assertThat(packet.getLength()).isEqualTo(sent.size());
+                    server.send(packet);
+                }
+                assertThat(MiniOverlay.await(answers)).isEqualTo(datagrams);
+            }
+        }
+    }
+
+    @Test
+    void identitiesOfAThirdPartyCaAreVerifiedWhileItMayLogThemIn() {
+        // The host's certificate is registered. The dialer's has an external id, and an RSA key.
+        ZitiContext server = overlay.connect(
+                ThirdPartyCa.register(overlay.network(), "corporate").identity("corporate-host", "hosts"));
+        ThirdPartyCa ca = ThirdPartyCa.register(overlay.network(), "partner");
+        ca.claim("COMMON_NAME");
+        ca.identityByExternalId("grace", "clients");
+        KeyPair rsa = KeyPairs.rsa(2048);
+        X509Certificate leaf = ca.authority()
+                .issueClient(
+                        CertificateSubject.of("grace", rsa.getPublic(), AlternativeNames.NONE), Duration.ofDays(1));
+        ZitiContext grace = overlay.connect(overlay.network().keepIdentity("grace", List.of(leaf), rsa.getPrivate()));
+        hostGreeting(server, "corporate");
+
+        for (int dial = 0; dial < 2; dial++) {
+            assertThat(greeting(grace, "corporate", "corporate-host")).isEqualTo("grace");
+        }
+
+        MiniOverlay.await(grace.close());
+        PeerQuery ofGrace = new PeerQuery(overlay.service(MiniOverlay.ECHO), false, List.of(leaf));
+        assertThat(ask(host, ofGrace)).isPresent();
+        overlay.management().patch("cas", ca.id(), JSON.createObjectNode().put("isAuthEnabled", false));
+        assertThat(ask(host, ofGrace)).isEmpty();
+    }
+
+    @Test
+    void endsAreVerifiedByTheirRenewedCertificatesAndKeepTheirConnections() {
+        ActorSystem system = ActorSystem.create(
+                "renewing",
+                ConfigFactory.parseString("ziti.certificates.look-every = 200ms")
+                        .withFallback(overlay.applications().settings().config()));
+        ZitiContext server = renewing(system, overlay.network().enrollIdentity("renewed-host", "hosts"));
+        ZitiContext heidi = renewing(system, overlay.client("heidi"));
+        String echo = overlay.service(MiniOverlay.ECHO);
+        hostGreeting(server, "renewed");
+        assertThat(greeting(heidi, "renewed", "renewed-host")).isEqualTo("heidi");
+
+        try (OverlayCircuit open = overlay.open(heidi, MiniOverlay.ECHO)) {
+            PeerQuery oldDialer = new PeerQuery(echo, false, renew(heidi, "heidi"));
+            assertThat(greeting(heidi, "renewed", "renewed-host")).isEqualTo("heidi");
+            assertThat(ask(host, oldDialer)).isEmpty();
+
+            PeerQuery oldHost = new PeerQuery(echo, true, renew(server, "renewed-host"));
+            // The host binds again with its new API session.
+            await().atMost(MiniOverlay.PATIENCE).ignoreExceptions().untilAsserted(() -> assertThat(
+                            greeting(heidi, "renewed", "renewed-host"))
+                    .isEqualTo("heidi"));
+            assertThat(ask(heidi, oldHost)).isEmpty();
+
+            open.assertEchoes("still open");
+        } finally {
+            MiniOverlay.await(heidi.close());
+            MiniOverlay.await(server.close());
+            system.terminate();
+        }
+    }
+
+    private static ZitiContext renewing(ActorSystem system, ZitiIdentityFile file) {
+        return MiniOverlay.await(ZitiContext.connect(system, file, ZitiOptions.DEFAULTS, renewed -> {}));
+    }
+
+    /** Has the certificate and its key replaced. Returns the old chain. */
+    private static List<X509Certificate> renew(ZitiContext ziti, String name) {
+        List<X509Certificate> old = chain(ziti);
+        String authenticator = overlay.management()
+                .list("authenticators", "identity=\"" + overlay.identityId(name) + "\"")
+                .at("/data/0/id")
+                .asText();
+        overlay.management()
+                .create(
+                        "authenticators/" + authenticator + "/request-extend",
+                        JSON.createObjectNode().put("rollKeys", true));
+        await().atMost(MiniOverlay.PATIENCE).until(() -> !chain(ziti).equals(old));
+        return old;
+    }
+
+    /** Hosts a new service that answers with the name that the dialer has proved. */
+    private static void hostGreeting(ZitiContext server, String service) {
+        overlay.service(service);
+        MiniOverlay.await(
+                server.bind(service, BindOptions.DEFAULTS.withVerified(true).withKeepsTrying(true))
+                        .to(Sink.foreach(connection -> connection.handleWith(
+                                Flow.fromSinkAndSource(
+                                        Sink.ignore(),
+                                        Source.single(ByteString.fromString(connection
+                                                .verifiedDialer()
+                                                .orElseThrow()
+                                                .identityName()))),
+                                overlay.applications())))
+                        .run(overlay.applications()));
+    }
+
+    private static String greeting(ZitiContext dialer, String service, String hostName) {
+        return MiniOverlay.await(Source.<ByteString>empty()
+                        .via(dialer.outgoingConnection(service, DialOptions.DEFAULTS.withHost(hostName)))
+                        .runWith(Sink.fold(ByteString.emptyByteString(), ByteString::concat), overlay.applications()))
+                .utf8String();
+    }
+
+    /** Creates a service that requires verification, and waits until a router's tunneler hosts it. */
+    private static void hostAtRouter(String name, String protocol, int port) {
+        ObjectNode service = JSON.createObjectNode().put("name", name).put("encryptionRequired", true);
+        service.putArray("configs")
+                .add(config(name, "verified.v1", JSON.createObjectNode()))
+                .add(config(
+                        name,
+                        "host.v1",
+                        JSON.createObjectNode()
+                                .put("protocol", protocol)
+                                .put("address", "127.0.0.1")
+                                .put("port", port)));
+        service.putArray("roleAttributes").add("dialable");
+        String id = overlay.management().create("services", service).path("id").asText();
+        allow(MiniOverlay.HOST_ROUTER, "Bind", name);
+        LocalNetwork.awaitUntil("the tunneler's terminator", () -> !overlay.management()
+                .list("terminators", "binding = \"tunnel\" and service = \"" + id + "\"")
+                .path("data")
+                .isEmpty());
     }
 
     private static ZitiContext withPassword(String name, LoginKind kind) {
@@ -255,23 +396,23 @@ final class VerifiedConnectionsIT {
                 : Optional.empty();
     }
 
-    private static String config(String type, ObjectNode data) {
+    private static String config(String service, String type, ObjectNode data) {
         ObjectNode config = JSON.createObjectNode()
-                .put("name", type)
+                .put("name", service + "." + type)
                 .put("configTypeId", overlay.management().resolve("config-types", "name:" + type));
         config.set("data", data);
         return overlay.management().create("configs", config).path("id").asText();
     }
 
-    private static void allow(int router, String type) {
+    private static void allow(int router, String type, String service) {
         String id = overlay.management().resolve("edge-routers", "name:" + NetworkHome.routerName(router));
         overlay.management().patch("edge-routers", id, JSON.createObjectNode().put("isTunnelerEnabled", true));
         overlay.policy(
                 "service-policies",
-                "router-" + type,
+                service + "-" + type,
                 type,
                 List.of("@" + id),
-                List.of("@" + overlay.management().resolve("services", "name:proxied")));
+                List.of("@" + overlay.management().resolve("services", "name:" + service)));
     }
 
     private static void addTunneler(NetworkHome home, int router, String options) {

@@ -20,7 +20,7 @@ class HandshakeFuzzTest {
             try (Handshake end = new Handshake(StepFuzzTest.OWN, StepFuzzTest.TERMS, hosts)) {
                 assertThatThrownBy(() -> {
                             end.answer(ByteString.fromArrayUnsafe(bytes).drop(1));
-                            end.session(0);
+                            end.finish(0);
                         })
                         .isInstanceOf(VerificationException.class);
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.code_intelligence.jazzer.mutation.annotation.NotNull;
 import io.zitipekko.fuzz.Bounds;
+import io.zitipekko.transport.secret.NoiseHandshake;
 import java.util.Collections;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OfferFuzzTest {
     static Stream<String> offers() {
         return Stream.of(0, 1, Offer.MAX_TICKETS).map(count -> new Offer(
-                        1, 2, Collections.nCopies(count, StepFuzzTest.SESSION.ticket(StepFuzzTest.TERMS)))
+                        1, 2, Collections.nCopies(count, Offer.Ticket.of(3, new byte[NoiseHandshake.MESSAGE_BYTES])))
                 .text());
     }
 

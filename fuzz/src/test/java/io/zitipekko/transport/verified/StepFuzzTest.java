@@ -7,6 +7,7 @@ import io.zitipekko.fuzz.Bounds;
 import io.zitipekko.fuzz.Pki;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.secret.NoiseHandshake;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ class StepFuzzTest {
     static final Identity OWN =
             Identity.of(List.of(Pki.LEAF), Pki.LEAF_KEYS.getPrivate(), List.of(), TrustAnchors.none());
     static final byte[] TERMS = new byte[32];
-    static final Session SESSION = new Session(new byte[32], Pki.LEAF, List.of(Pki.LEAF), 0);
+    static final Session SESSION = new Session(new byte[Session.EXPORTED_BYTES], Pki.LEAF, List.of(Pki.LEAF), 0);
 
     static Stream<byte[]> steps() {
         try (Handshake host = new Handshake(OWN, TERMS, true);
@@ -27,7 +28,8 @@ class StepFuzzTest {
             return Stream.of(
                             hello,
                             dialer.answer(hello.bytes()),
-                            SESSION.acceptance(TERMS, new byte[32]),
+                            new FirstDial(new byte[32], TERMS, SESSION).acceptance(new byte[32]),
+                            new Step.Resumed(SESSION.id, ByteString.fromArray(new byte[NoiseHandshake.MESSAGE_BYTES])),
                             new Step.Refused("no"))
                     .map(step -> step.encoded().toArray());
         }

@@ -97,6 +97,19 @@ public final class KeyExchange implements AutoCloseable {
         return new SessionKeys(rx, tx);
     }
 
+    /**
+     * The plain result of X25519.
+     *
+     * @throws SecretStreamException when the peer's key has a wrong length, or is a weak key
+     */
+    byte[] sharedSecret(byte[] peerPublicKey) {
+        byte[] shared = new byte[Libsodium.KEY_BYTES];
+        check(
+                Libsodium.crypto_scalarmult_curve25519(shared, usableSecret(), checkedPeer(peerPublicKey)),
+                "the peer's public key is refused: it is a weak key that yields no secret");
+        return shared;
+    }
+
     private byte[] usableSecret() {
         if (wiped) {
             throw new IllegalStateException("the key pair is wiped");

@@ -62,6 +62,30 @@ final class Libsodium {
     static native int crypto_kx_server_session_keys(
             byte[] rx, byte[] tx, byte[] serverPublic, byte[] serverSecret, byte[] clientPublic);
 
+    static native int crypto_scalarmult_curve25519(byte[] shared, byte[] secretKey, byte[] publicKey);
+
+    static native int crypto_aead_chacha20poly1305_ietf_encrypt(
+            byte[] cipher,
+            @Nullable Pointer cipherLength,
+            byte[] message,
+            long messageLength,
+            byte[] additional,
+            long additionalLength,
+            @Nullable Pointer unused,
+            byte[] nonce,
+            byte[] key);
+
+    static native int crypto_aead_chacha20poly1305_ietf_decrypt(
+            byte[] message,
+            @Nullable Pointer messageLength,
+            @Nullable Pointer unused,
+            byte[] cipher,
+            long cipherLength,
+            byte[] additional,
+            long additionalLength,
+            byte[] nonce,
+            byte[] key);
+
     static native int crypto_secretstream_xchacha20poly1305_init_push(Pointer state, byte[] header, byte[] key);
 
     static native int crypto_secretstream_xchacha20poly1305_init_pull(Pointer state, byte[] header, byte[] key);

@@ -14,7 +14,7 @@ public final class SessionKeys implements AutoCloseable {
         this(receive, send, false);
     }
 
-    private SessionKeys(byte[] receive, byte[] send, boolean marksEnd) {
+    SessionKeys(byte[] receive, byte[] send, boolean marksEnd) {
         this.receive = receive;
         this.send = send;
         this.marksEnd = marksEnd;

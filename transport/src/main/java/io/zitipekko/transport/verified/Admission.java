@@ -4,6 +4,7 @@ import io.zitipekko.transport.secret.KeyExchange;
 import io.zitipekko.transport.secret.SessionKeys;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.util.ByteString;
 
 /** A dial that a host's application may see. */
@@ -20,18 +21,18 @@ public sealed interface Admission {
         /** @param answer for the header {@code PUBLIC_KEY}, unless the dial was answered for a handshake */
         public record Acceptance(SessionKeys keys, ByteString answer) {}
 
-        private final Session session;
-        private final byte[] terms;
-        private final byte[] dialerKey;
         private final Optional<VerifiedPeer> dialer;
-        private final Consumer<Step> verdict;
+        private final Function<KeyExchange, Acceptance> acceptance;
+        private final Consumer<Step.Refused> refusal;
 
-        Proved(Session session, byte[] terms, byte[] dialerKey, Optional<VerifiedPeer> dialer, Consumer<Step> verdict) {
-            this.session = session;
-            this.terms = terms;
-            this.dialerKey = dialerKey;
+        /** @param acceptance gets the host's key pair for this connection */
+        Proved(
+                Optional<VerifiedPeer> dialer,
+                Function<KeyExchange, Acceptance> acceptance,
+                Consumer<Step.Refused> refusal) {
             this.dialer = dialer;
-            this.verdict = verdict;
+            this.acceptance = acceptance;
+            this.refusal = refusal;
         }
 
         /** Empty if no controller has answered, and verification is not required. */
@@ -42,16 +43,13 @@ public sealed interface Admission {
         /** @throws io.zitipekko.transport.secret.SecretStreamException if the dialer's key is unusable */
         public Acceptance accept() {
             try (KeyExchange own = KeyExchange.generate()) {
-                SessionKeys keys = session.keys(terms, own.asHost(dialerKey));
-                Step.Accepted accepted = session.acceptance(terms, own.publicKey());
-                verdict.accept(accepted);
-                return new Acceptance(keys, accepted.encoded());
+                return acceptance.apply(own);
             }
         }
 
         /** If the dial was answered for a handshake, tells the dialer and closes the circuit. */
         public void refuse(String reason) {
-            verdict.accept(new Step.Refused(reason));
+            refusal.accept(new Step.Refused(reason));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.transport.verified;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.secret.KeyExchange;
+import io.zitipekko.transport.secret.NoiseHandshake;
 import io.zitipekko.transport.secret.SessionKeys;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -22,6 +23,9 @@ public final class DialingEnd {
 
     /** @param host empty unless it is verified */
     public record Agreement(SessionKeys keys, Optional<VerifiedPeer> host) {}
+
+    /** A later dial in a session that the host may have. The host answers one of them at most. */
+    private record Candidate(Session session, NoiseHandshake noise, Offer.Ticket ticket) {}
 
     private final LocalEnd local;
     private final PeerChecks checks;
@@ -56,7 +60,7 @@ public final class DialingEnd {
         private final byte[] terms;
         private final @Nullable Identity own;
         private final boolean required;
-        private final List<Session> offered;
+        private final List<Candidate> offered;
         private volatile boolean classic;
 
         private Exchange(DialTerms dial, @Nullable Identity own, boolean required) {
@@ -64,7 +68,14 @@ public final class DialingEnd {
             this.terms = dial.digest(keys.publicKey(), id, number);
             this.own = own;
             this.required = required;
-            this.offered = own == null ? List.of() : sessions.candidates(service);
+            this.offered = own == null
+                    ? List.of()
+                    : sessions.candidates(service).stream().map(this::candidate).toList();
+        }
+
+        private Candidate candidate(Session session) {
+            NoiseHandshake noise = session.laterDial(terms);
+            return new Candidate(session, noise, Offer.Ticket.of(session.id, noise.write(keys, new byte[0])));
         }
 
         /** For the header {@code PUBLIC_KEY}. */
@@ -79,9 +90,7 @@ public final class DialingEnd {
                     : Optional.of(new Offer(
                                     id,
                                     number,
-                                    offered.stream()
-                                            .map(session -> session.ticket(terms))
-                                            .toList())
+                                    offered.stream().map(Candidate::ticket).toList())
                             .text());
         }
 
@@ -98,8 +107,8 @@ public final class DialingEnd {
                     return CompletableFuture.completedStage(classic(bytes));
                 }
                 Step step = Step.parse(ByteString.fromArrayUnsafe(bytes));
-                CompletionStage<Agreement> agreed = step instanceof Step.Accepted accepted
-                        ? resume(accepted)
+                CompletionStage<Agreement> agreed = step instanceof Step.Resumed resumed
+                        ? resume(resumed)
                         : handshake(own, step.as(Step.Records.class), wire.get(), timeout);
                 return agreed.exceptionally(failure -> {
                     throw VerificationException.of(failure);
@@ -116,12 +125,16 @@ public final class DialingEnd {
             return new Agreement(keys.asDialer(hostKey), Optional.empty());
         }
 
-        private CompletionStage<Agreement> resume(Step.Accepted accepted) {
-            Session session = offered.stream()
-                    .filter(candidate -> candidate.isGenuine(accepted, terms))
+        private CompletionStage<Agreement> resume(Step.Resumed answer) {
+            Candidate chosen = offered.stream()
+                    .filter(candidate -> candidate.session().id == answer.session())
                     .findFirst()
                     .orElseThrow(DialingEnd::forged);
-            return host(session).thenApply(host -> agreement(session, accepted, host));
+            if (chosen.noise().read(answer.message().toArray()).isEmpty()) {
+                throw forged();
+            }
+            return host(chosen.session())
+                    .thenApply(host -> new Agreement(chosen.noise().split(), host));
         }
 
         private CompletionStage<Agreement> handshake(
@@ -129,8 +142,8 @@ public final class DialingEnd {
             return CompletableFuture.supplyAsync(() -> new Handshake(identity, terms, false), local.handshakes())
                     .thenComposeAsync(
                             tls -> CompletableFuture.completedStage(hello)
-                                    .thenCompose(first -> {
-                                        wire.send(tls.answer(first.bytes()).encoded());
+                                    .thenCompose(flight -> {
+                                        wire.send(tls.answer(flight.bytes()).encoded());
                                         return wire.receive(timeout);
                                     })
                                     .thenApplyAsync(
@@ -138,29 +151,29 @@ public final class DialingEnd {
                                                 tls.answer(Step.parse(last)
                                                         .as(Step.Records.class)
                                                         .bytes());
-                                                return tls.session(local.nanos().getAsLong());
+                                                return tls.finish(local.nanos().getAsLong());
                                             },
                                             local.handshakes())
-                                    .whenComplete((session, failure) -> tls.close()),
+                                    .whenComplete((first, failure) -> tls.close()),
                             local.handshakes())
-                    .thenCompose(session -> host(session)
+                    .thenCompose(first -> host(first.session)
                             .thenCompose(host -> wire.receive(timeout).handle((verdict, failure) -> {
                                 if (failure != null) {
                                     throw VerificationException.of(failure);
                                 }
-                                return agreement(session, accepted(session, Step.parse(verdict)), host);
+                                return new Agreement(accepted(first, Step.parse(verdict)), host);
                             })));
         }
 
-        private Step.Accepted accepted(Session session, Step verdict) {
+        private SessionKeys accepted(FirstDial first, Step verdict) {
             if (verdict instanceof Step.Refused refused) {
                 throw new VerificationException("the host refused: " + PlainText.of(refused.reason()), true);
             }
             Step.Accepted accepted = verdict.as(Step.Accepted.class);
-            if (!session.isGenuine(accepted, terms)) {
+            if (!first.isGenuine(accepted)) {
                 throw forged();
             }
-            return accepted;
+            return first.keys(keys.asDialer(accepted.hostKey().toArray()));
         }
 
         private CompletionStage<Optional<VerifiedPeer>> host(Session session) {
@@ -169,11 +182,6 @@ public final class DialingEnd {
                         sessions.used(service, session);
                         return host;
                     });
-        }
-
-        private Agreement agreement(Session session, Step.Accepted accepted, Optional<VerifiedPeer> host) {
-            return new Agreement(
-                    session.keys(terms, keys.asDialer(accepted.hostKey().toArray())), host);
         }
 
         @Override

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class Handshake implements AutoCloseable {
     private static final String ALPN = "ziti-verified/1/";
     private static final String EXPORTER_LABEL = "EXPERIMENTAL ziti-verified 1";
-    private static final int SECRET_BYTES = 32;
+    private static final String PSK_LABEL = "EXPERIMENTAL ziti-verified 1 noise";
     private static final int RECORD_BYTES = 17 << 10;
     /** Far more calls than any flight needs. */
     private static final int MAX_CALLS = 200;
@@ -118,7 +118,7 @@ final class Handshake implements AutoCloseable {
     }
 
     /** @throws VerificationException unless the peer has proved its key, for the same terms */
-    synchronized Session session(long nanos) {
+    synchronized FirstDial finish(long nanos) {
         if (!finished || peer.isEmpty()) {
             throw new VerificationException("verification failed: an incomplete TLS handshake");
         }
@@ -126,10 +126,13 @@ final class Handshake implements AutoCloseable {
             throw new VerificationException("verification failed: the dial was altered on its way");
         }
         try {
-            byte[] secret = SslEngines.export(engine, EXPORTER_LABEL, terms, SECRET_BYTES);
-            Session session = new Session(secret, own.clientChain().get(0), peer, nanos);
+            byte[] psk = SslEngines.export(engine, PSK_LABEL, terms, Session.EXPORTED_BYTES);
+            byte[] secret = SslEngines.export(engine, EXPORTER_LABEL, terms, FirstDial.SECRET_BYTES);
+            FirstDial first = new FirstDial(
+                    secret, terms, new Session(psk, own.clientChain().get(0), peer, nanos));
+            Arrays.fill(psk, (byte) 0);
             Arrays.fill(secret, (byte) 0);
-            return session;
+            return first;
         } catch (SSLException e) {
             throw VerificationException.of(e);
         }

@@ -1,7 +1,11 @@
 package io.zitipekko.transport.verified;
 
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.secret.KeyExchange;
+import io.zitipekko.transport.secret.NoiseHandshake;
 import io.zitipekko.transport.secret.SecretStream;
+import io.zitipekko.transport.secret.SessionKeys;
+import io.zitipekko.transport.verified.Admission.Proved.Acceptance;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -142,24 +146,30 @@ public final class HostingEnd {
         Optional<CompletionStage<Admission>> resume() {
             for (Offer.Ticket ticket : offer.tickets()) {
                 Known known = known(ticket.session(), dial.router());
-                if (known != null
-                        && known.session().serves(own, local.nanos().getAsLong())
-                        && known.session().isGenuine(ticket, terms)
+                if (known == null || !known.session().serves(own, local.nanos().getAsLong())) {
+                    continue;
+                }
+                NoiseHandshake noise = known.session().laterDial(terms);
+                if (noise.read(ticket.message(dialerKey)).isPresent()
                         && known.window().take(offer.number())) {
-                    Runnable release = () -> known.window().release(offer.number());
-                    return Optional.of(admitted(known.session(), verdict -> {
-                                if (verdict instanceof Step.Refused) {
-                                    release.run();
-                                }
-                            })
-                            .whenComplete((admission, failure) -> {
-                                if (failure != null) {
-                                    release.run();
-                                }
-                            }));
+                    return Optional.of(resumed(known, noise));
                 }
             }
             return Optional.empty();
+        }
+
+        private CompletionStage<Admission> resumed(Known known, NoiseHandshake noise) {
+            Function<KeyExchange, Acceptance> acceptance = keys -> {
+                ByteString message = ByteString.fromArrayUnsafe(noise.write(keys, new byte[0]));
+                return new Acceptance(noise.split(), new Step.Resumed(known.session().id, message).encoded());
+            };
+            Runnable release = () -> known.window().release(offer.number());
+            return admitted(known.session(), acceptance, refused -> release.run())
+                    .whenComplete((admission, failure) -> {
+                        if (failure != null) {
+                            release.run();
+                        }
+                    });
         }
 
         CompletionStage<Admission> handshake(Function<ByteString, Wire> answer) {
@@ -182,7 +192,7 @@ public final class HostingEnd {
                             local.handshakes())
                     .exceptionally(failure -> {
                         VerificationException reason = VerificationException.of(failure);
-                        tell(wire, new Step.Refused(String.valueOf(reason.getMessage())));
+                        refuse(wire, new Step.Refused(String.valueOf(reason.getMessage())));
                         throw reason;
                     });
         }
@@ -199,24 +209,30 @@ public final class HostingEnd {
         private CompletionStage<Admission> finish(Handshake tls, Wire wire, ByteString flight) {
             Step.Records last =
                     tls.answer(Step.parse(flight).as(Step.Records.class).bytes());
-            Session session = tls.session(local.nanos().getAsLong());
+            FirstDial first = tls.finish(local.nanos().getAsLong());
             wire.send(last.encoded());
-            return admitted(session, verdict -> tell(wire, verdict)).thenApply(admission -> {
-                keep(session, offer, dial.router(), own);
-                return admission;
-            });
+            Function<KeyExchange, Acceptance> acceptance = keys -> {
+                SessionKeys agreed = first.keys(keys.asHost(dialerKey));
+                ByteString accepted = first.acceptance(keys.publicKey()).encoded();
+                wire.send(accepted);
+                return new Acceptance(agreed, accepted);
+            };
+            return admitted(first.session, acceptance, refused -> refuse(wire, refused))
+                    .thenApply(admission -> {
+                        keep(first.session, offer, dial.router(), own);
+                        return admission;
+                    });
         }
 
-        private CompletionStage<Admission> admitted(Session session, Consumer<Step> verdict) {
+        private CompletionStage<Admission> admitted(
+                Session session, Function<KeyExchange, Acceptance> acceptance, Consumer<Step.Refused> refusal) {
             return checks.check(new PeerQuery(dial.terms().serviceId(), false, session.peer), required)
-                    .thenApply(dialer -> new Admission.Proved(session, terms, dialerKey, dialer, verdict));
+                    .thenApply(dialer -> new Admission.Proved(dialer, acceptance, refusal));
         }
     }
 
-    private static void tell(Wire wire, Step verdict) {
-        wire.send(verdict.encoded());
-        if (verdict instanceof Step.Refused refused) {
-            wire.close(refused.reason());
-        }
+    private static void refuse(Wire wire, Step.Refused refused) {
+        wire.send(refused.encoded());
+        wire.close(refused.reason());
     }
 }

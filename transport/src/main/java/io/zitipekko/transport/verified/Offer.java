@@ -1,5 +1,7 @@
 package io.zitipekko.transport.verified;
 
+import io.zitipekko.transport.secret.KeyExchange;
+import io.zitipekko.transport.secret.NoiseHandshake;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -18,9 +20,21 @@ record Offer(long dialer, long number, List<Ticket> tickets) {
 
     private static final String PREFIX = "zv1.";
     private static final int HEAD_BYTES = 2 * Long.BYTES;
-    private static final int TICKET_BYTES = Long.BYTES + Session.MAC_BYTES;
+    private static final int TICKET_BYTES = Long.BYTES + NoiseHandshake.TAG_BYTES;
 
-    record Ticket(long session, ByteString mac) {}
+    /**
+     * The first Noise message for one session, with an empty payload. Only its tag is here: the ephemeral key is the
+     * dial's {@code PUBLIC_KEY}, for all tickets.
+     */
+    record Ticket(long session, ByteString tag) {
+        static Ticket of(long session, byte[] message) {
+            return new Ticket(session, ByteString.fromArray(message).drop(KeyExchange.PUBLIC_KEY_BYTES));
+        }
+
+        byte[] message(byte[] dialerKey) {
+            return ByteString.fromArrayUnsafe(dialerKey).concat(tag).toArray();
+        }
+    }
 
     static boolean isOffer(String marker) {
         return marker.startsWith(PREFIX);
@@ -46,9 +60,9 @@ record Offer(long dialer, long number, List<Ticket> tickets) {
         List<Ticket> tickets = new ArrayList<>();
         while (in.hasRemaining()) {
             long session = in.getLong();
-            byte[] mac = new byte[Session.MAC_BYTES];
-            in.get(mac);
-            tickets.add(new Ticket(session, ByteString.fromArrayUnsafe(mac)));
+            byte[] tag = new byte[NoiseHandshake.TAG_BYTES];
+            in.get(tag);
+            tickets.add(new Ticket(session, ByteString.fromArrayUnsafe(tag)));
         }
         return new Offer(dialer, number, tickets);
     }
@@ -61,7 +75,7 @@ record Offer(long dialer, long number, List<Ticket> tickets) {
         ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + tickets.size() * TICKET_BYTES)
                 .putLong(dialer)
                 .putLong(number);
-        tickets.forEach(ticket -> out.putLong(ticket.session()).put(ticket.mac().toArray()));
+        tickets.forEach(ticket -> out.putLong(ticket.session()).put(ticket.tag().toArray()));
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(out.array());
     }
 }

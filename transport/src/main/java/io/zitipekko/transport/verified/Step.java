@@ -2,6 +2,7 @@ package io.zitipekko.transport.verified;
 
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.secret.KeyExchange;
+import io.zitipekko.transport.secret.NoiseHandshake;
 import java.nio.ByteBuffer;
 import org.apache.pekko.util.ByteString;
 
@@ -13,6 +14,7 @@ sealed interface Step {
     byte RECORDS = 1;
     byte ACCEPTED = 2;
     byte REFUSED = 3;
+    byte RESUMED = 4;
 
     ByteString encoded();
 
@@ -24,17 +26,39 @@ sealed interface Step {
         }
     }
 
-    /** @param hostKey an X25519 key for this connection only */
-    record Accepted(long session, ByteString hostKey, ByteString mac) implements Step {
-        static final int BYTES = Long.BYTES + KeyExchange.PUBLIC_KEY_BYTES + Session.MAC_BYTES;
+    /**
+     * The host's acceptance after a TLS handshake.
+     *
+     * @param hostKey an X25519 key for this connection only
+     */
+    record Accepted(long id, ByteString hostKey, ByteString mac) implements Step {
+        static final int BYTES = Long.BYTES + KeyExchange.PUBLIC_KEY_BYTES + FirstDial.MAC_BYTES;
 
         @Override
         public ByteString encoded() {
             return ByteString.fromArrayUnsafe(ByteBuffer.allocate(1 + BYTES)
                     .put(ACCEPTED)
-                    .putLong(session)
+                    .putLong(id)
                     .put(hostKey.toArray())
                     .put(mac.toArray())
+                    .array());
+        }
+    }
+
+    /**
+     * The host's acceptance of a ticket.
+     *
+     * @param message the second Noise message, with an empty payload
+     */
+    record Resumed(long session, ByteString message) implements Step {
+        static final int BYTES = Long.BYTES + NoiseHandshake.MESSAGE_BYTES;
+
+        @Override
+        public ByteString encoded() {
+            return ByteString.fromArrayUnsafe(ByteBuffer.allocate(1 + BYTES)
+                    .put(RESUMED)
+                    .putLong(session)
+                    .put(message.toArray())
                     .array());
         }
     }
@@ -64,7 +88,10 @@ sealed interface Step {
             return new Accepted(
                     body.asByteBuffer().getLong(),
                     body.drop(Long.BYTES).take(KeyExchange.PUBLIC_KEY_BYTES),
-                    body.takeRight(Session.MAC_BYTES));
+                    body.takeRight(FirstDial.MAC_BYTES));
+        }
+        if (kind == RESUMED && body.size() == Resumed.BYTES) {
+            return new Resumed(body.asByteBuffer().getLong(), body.drop(Long.BYTES));
         }
         if (kind == REFUSED) {
             return new Refused(body.take(MAX_REASON).utf8String());

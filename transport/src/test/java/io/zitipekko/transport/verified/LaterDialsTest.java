@@ -1,0 +1,198 @@
+package io.zitipekko.transport.verified;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.pki.AlternativeNames;
+import io.zitipekko.transport.pki.CertificateAuthority;
+import io.zitipekko.transport.pki.CertificateSubject;
+import io.zitipekko.transport.pki.KeyPairs;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which dials need a TLS handshake. The ends are joined directly, in the test's thread. */
+final class LaterDialsTest {
+    private static final DialTerms TERMS = new DialTerms("db", "", ByteString.emptyByteString());
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final CertificateAuthority CA =
+            CertificateAuthority.selfSignedRoot(CertificateSubject.commonName("root"), KeyPairs.p256(), "test", DAY);
+
+    private final Map<String, Identity> identities = new HashMap<>();
+    private final Map<String, HostingEnd> hosts = new HashMap<>();
+    private final DialingEnd dialer = new DialingEnd(end("dialer"));
+    private long nanos;
+
+    @Test
+    void anyOfTheSixteenLatestHostsNeedsNoHandshake() {
+        List<String> names = IntStream.range(0, 16).mapToObj(n -> "host-" + n).toList();
+
+        assertThat(names.stream().map(this::dial)).containsOnly(Step.RECORDS);
+        assertThat(names.stream().map(this::dial)).containsOnly(Step.RESUMED);
+
+        assertThat(dial("one more")).isEqualTo(Step.RECORDS);
+        assertThat(dial("host-1")).isEqualTo(Step.RESUMED);
+        assertThat(dial("host-0")).isEqualTo(Step.RECORDS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dialer", "host"})
+    void aNewCertificateEndsTheSession(String renewed) {
+        dial("host");
+
+        identities.put(renewed, identity(renewed));
+
+        assertThat(dial("host")).isEqualTo(Step.RECORDS);
+        assertThat(dial("host")).isEqualTo(Step.RESUMED);
+    }
+
+    @Test
+    void aSessionExpiresHoweverOftenItIsUsed() {
+        dial("host");
+        nanos = Session.LIFETIME.toNanos() - 1;
+        assertThat(dial("host")).isEqualTo(Step.RESUMED);
+        nanos++;
+        assertThat(dial("host")).isEqualTo(Step.RECORDS);
+    }
+
+    @Test
+    void aTicketCountsAgainOnlyAfterARefusalAndOnlyWithItsNumber() {
+        dial("host");
+        try (DialingEnd.Exchange exchange = begin()) {
+            String text = exchange.offer().orElseThrow();
+            Offer offer = Offer.parse(text);
+            String renumbered = new Offer(offer.dialer(), offer.number() + 1, offer.tickets()).text();
+
+            admit("host", exchange, text, new End()).getNow(null).refuse("the server is down");
+
+            assertThat(admit("host", exchange, text, new End())).isCompleted();
+            assertThat(admit("host", exchange, text, new End())).isNotDone();
+            assertThat(admit("host", exchange, renumbered, new End())).isNotDone();
+        }
+    }
+
+    @Test
+    void oneHostCannotAnswerAsAnother() {
+        dial("one");
+        dial("other");
+        try (DialingEnd.Exchange exchange = begin()) {
+            String offer = exchange.offer().orElseThrow();
+            Step.Resumed one = resumed("one", exchange, offer);
+            Step.Resumed other = resumed("other", exchange, offer);
+
+            byte[] answer =
+                    new Step.Resumed(other.session(), one.message()).encoded().toArray();
+
+            assertThatThrownBy(() -> exchange.finish(answer, End::new, DAY)
+                            .toCompletableFuture()
+                            .join())
+                    .hasMessageContaining("not genuine");
+        }
+    }
+
+    private Step.Resumed resumed(String host, DialingEnd.Exchange exchange, String offer) {
+        return Step.parse(admit(host, exchange, offer, new End())
+                        .getNow(null)
+                        .accept()
+                        .answer())
+                .as(Step.Resumed.class);
+    }
+
+    /** Connects, and returns the kind of the host's answer. */
+    private byte dial(String host) {
+        End ofDialer = new End();
+        End ofHost = new End();
+        ofDialer.peer = ofHost;
+        ofHost.peer = ofDialer;
+        try (DialingEnd.Exchange exchange = begin()) {
+            CompletableFuture<Admission.Proved.Acceptance> accepted = admit(
+                            host, exchange, exchange.offer().orElseThrow(), ofHost)
+                    .thenApply(Admission.Proved::accept);
+            ByteString answer = accepted.isDone() ? accepted.join().answer() : ofHost.hello;
+            DialingEnd.Agreement agreed = exchange.finish(answer.toArray(), () -> ofDialer, DAY)
+                    .toCompletableFuture()
+                    .getNow(null);
+
+            assertThat(agreed.host()).map(VerifiedPeer::identityName).contains(host);
+            assertThat(accepted).isCompleted();
+            return answer.head();
+        }
+    }
+
+    private DialingEnd.Exchange begin() {
+        return dialer.begin(TERMS, Verification.REQUIRED).toCompletableFuture().join();
+    }
+
+    /** Not done while the host waits for the dialer's TLS flight. */
+    private CompletableFuture<Admission.Proved> admit(
+            String host, DialingEnd.Exchange exchange, String offer, End wire) {
+        return hosts.computeIfAbsent(host, name -> new HostingEnd(end(name)))
+                .admit(
+                        new HostingEnd.Request(TERMS, Optional.of(exchange.publicKey()), Optional.of(offer), "router"),
+                        true,
+                        hello -> {
+                            wire.hello = hello;
+                            return wire;
+                        })
+                .thenApply(Admission.Proved.class::cast)
+                .toCompletableFuture();
+    }
+
+    private LocalEnd end(String name) {
+        identities.put(name, identity(name));
+        return new LocalEnd(
+                () -> Optional.of(identities.get(name)),
+                query -> CompletableFuture.completedStage(identities.keySet().stream()
+                        .filter(known -> identities.get(known).clientChain().equals(query.chain()))
+                        .findFirst()
+                        .map(known -> new VerifiedPeer(known, known))),
+                Runnable::run,
+                () -> nanos);
+    }
+
+    private static Identity identity(String name) {
+        KeyPair keys = KeyPairs.p256();
+        return Identity.of(
+                List.of(CA.issueClient(CertificateSubject.of(name, keys.getPublic(), AlternativeNames.NONE), DAY)),
+                keys.getPrivate(),
+                List.of(),
+                TrustAnchors.none());
+    }
+
+    private static final class End extends Wire {
+        private final Queue<ByteString> arrived = new ArrayDeque<>();
+        private End peer;
+        private ByteString hello;
+
+        @Override
+        protected void send(ByteString payload) {
+            if (peer != null) {
+                peer.arrived.add(payload);
+                peer.onReadable();
+            }
+        }
+
+        @Override
+        protected ByteString poll() {
+            return arrived.poll();
+        }
+
+        @Override
+        protected void close(String reason) {
+            peer = null;
+        }
+    }
+}
