@@ -4,11 +4,18 @@ import static io.zitipekko.transport.tls.EnginePair.ANYONE;
 import static io.zitipekko.transport.tls.NativeEngineTest.hybrid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.sun.jna.Function;
 import com.sun.jna.Structure;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TestPki;
+import io.zitipekko.transport.tls.engine.NativeTls;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
@@ -27,6 +34,8 @@ class NativeMemoryIT {
     /** The JVM's own use varies this much. A million leaks of the smallest block would be twice as much. */
     private static final long NOISE = 16 << 20;
 
+    private static final int OPEN_PAIRS = 500;
+
     private final Identity node = new TestPki("net").node("node");
 
     @Test
@@ -36,11 +45,47 @@ class NativeMemoryIT {
         connect(connections / 10);
         long before = inUse();
 
-        connect(connections);
+        for (int tenth = 1; tenth <= 10; tenth++) {
+            long start = System.nanoTime();
+            long collecting = gcMillis();
+            connect(connections / 10);
+            System.out.printf(
+                    Locale.ROOT,
+                    "%,d connections: native memory %+,d KiB; the last tenth took %,d ms (GC %,d ms); %,d objects await finalization%n",
+                    connections / 10 * tenth,
+                    (inUse() - before) / 1024,
+                    (System.nanoTime() - start) / 1_000_000,
+                    gcMillis() - collecting,
+                    ManagementFactory.getMemoryMXBean().getObjectPendingFinalizationCount());
+        }
 
-        long growth = inUse() - before;
-        System.out.println(connections + " connections: native memory grew by " + growth + " bytes");
-        assertThat(growth).isLessThan(NOISE);
+        assertThat(inUse() - before).isLessThan(NOISE);
+    }
+
+    @Test
+    void anOpenConnectionTakesWhatListenersCount() throws SSLException {
+        // Until then the compiler's memory would count.
+        connect(3 * OPEN_PAIRS);
+        List<EnginePair> open = new ArrayList<>();
+        for (int i = 0; i < OPEN_PAIRS; i++) {
+            EnginePair pair = new EnginePair(hybrid(node, ANYONE, true), hybrid(node, ANYONE, false));
+            open.add(pair);
+            pair.handshake();
+            pair.echo("x".repeat(16_000));
+        }
+        long whileOpen = inUse();
+
+        open.forEach(EnginePair::close);
+
+        long each = (whileOpen - inUse()) / (2 * OPEN_PAIRS);
+        System.out.println("an open connection takes " + each + " bytes of native memory");
+        assertThat(each).isCloseTo(NativeTls.MEMORY_OF_CONNECTION, withinPercentage(10));
+    }
+
+    private static long gcMillis() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
     }
 
     /** One in ten is refused, and one in ten ends after the ClientHello. */

@@ -27,6 +27,12 @@ public final class NativeTls {
 
     public static final String REQUIRED = "required";
 
+    /**
+     * The bytes outside the heap of each open connection. 34 KiB are the two buffers of Conscrypt's BIO pair, which it
+     * can neither shrink nor detach.
+     */
+    public static final int MEMORY_OF_CONNECTION = 42 * 1024;
+
     private static final String[] ONLY_HYBRID = {HYBRID_GROUP};
     private static final String[] ALL_GROUPS = {HYBRID_GROUP, "X25519", "P-256", "P-384", "P-521"};
 

@@ -1,5 +1,8 @@
 package io.zitipekko.transport.tls.listener;
 
+import com.sun.management.OperatingSystemMXBean;
+import io.zitipekko.transport.tls.engine.NativeTls;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /**
@@ -20,9 +23,12 @@ public record ListenerLimits(
 
     private static final int MOST_CONNECTIONS = 65_536;
 
-    /** As many connections as fit into the heap of this JVM. */
-    public static final ListenerLimits DEFAULT = new ListenerLimits(Duration.ofSeconds(5), 256, (int)
-            Math.min(MOST_CONNECTIONS, Runtime.getRuntime().maxMemory() / HEAP_OF_CONNECTION));
+    /** What a node may need outside the heap without any connection: classes, code, stacks and buffers. */
+    private static final long OUTSIDE_OF_JVM = 512L << 20;
+
+    /** As many connections as fit into the heap of this JVM, and into the memory of its machine or container. */
+    public static final ListenerLimits DEFAULT = new ListenerLimits(
+            Duration.ofSeconds(5), 256, connectionsFor(Runtime.getRuntime().maxMemory(), totalMemory()));
 
     public ListenerLimits {
         if (handshakeTimeout.isNegative() || handshakeTimeout.isZero()) {
@@ -40,6 +46,22 @@ public record ListenerLimits(
     /** Peers have a minute for the last bytes. */
     public ListenerLimits(Duration handshakeTimeout, int maxHandshakesPerAddress, int maxConnections) {
         this(handshakeTimeout, maxHandshakesPerAddress, maxConnections, LAST_BYTES);
+    }
+
+    /** A small machine has less than {@link #OUTSIDE_OF_JVM} to spare, but its connections still get an eighth. */
+    static int connectionsFor(long heap, long memory) {
+        long outside = Math.max(memory - heap - OUTSIDE_OF_JVM, memory / 8);
+        long fitting = Math.min(heap / HEAP_OF_CONNECTION, outside / NativeTls.MEMORY_OF_CONNECTION);
+        return (int) Math.min(MOST_CONNECTIONS, fitting);
+    }
+
+    /** The container's limit, if there is one. Unlimited if the runtime cannot tell. */
+    private static long totalMemory() {
+        long total = ModuleLayer.boot().findModule("jdk.management").isPresent()
+                        && ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? system.getTotalMemorySize()
+                : 0;
+        return total > 0 ? total : Long.MAX_VALUE;
     }
 
     public ListenerLimits withHandshakeTimeout(Duration timeout) {
