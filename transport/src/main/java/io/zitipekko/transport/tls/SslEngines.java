@@ -142,7 +142,7 @@ public final class SslEngines {
             parameters.setServerNames(List.of(serverName(host)));
             engine.setSSLParameters(parameters);
         }
-        return engine;
+        return !dials && NativeTls.isRequired() ? new HybridOnlyServer(engine, port) : engine;
     }
 
     /** Whether {@link #hybrid} works in this process. Loads the native engine. */

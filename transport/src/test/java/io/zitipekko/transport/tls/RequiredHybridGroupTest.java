@@ -6,6 +6,9 @@ import static io.zitipekko.transport.tls.NativeEngineTest.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TestPki;
 import io.zitipekko.transport.provider.NativeCryptography;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
 
 @Isolated
 class RequiredHybridGroupTest {
@@ -50,6 +54,26 @@ class RequiredHybridGroupTest {
 
             assertThatThrownBy(pair::handshake).hasMessageContaining("X25519MLKEM768 is required here");
         }
+    }
+
+    @Test
+    void aClusterPortLogsARefusedClientOnce() {
+        Logger log = (Logger) LoggerFactory.getLogger(HybridOnlyServer.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        log.addAppender(lines);
+        try {
+            for (int i = 0; i < 2; i++) {
+                EnginePair pair = new EnginePair(
+                        jdk(node, true, "TLSv1.3"), SslEngines.mutual(node, EnginePair.ANYONE, false, "node", 6262));
+                assertThatThrownBy(pair::handshake).isInstanceOf(SSLException.class);
+            }
+        } finally {
+            log.detachAppender(lines);
+        }
+
+        assertThat(lines.list).singleElement().satisfies(line -> assertThat(line.getFormattedMessage())
+                .contains("port 6262", "X25519MLKEM768 is required here"));
     }
 
     @Test
