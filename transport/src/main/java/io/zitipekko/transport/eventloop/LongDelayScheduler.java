@@ -5,6 +5,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.LightArrayRevolverScheduler;
+import org.apache.pekko.actor.Scheduler;
 import org.apache.pekko.actor.SchedulerException;
 import org.apache.pekko.event.LoggingAdapter;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import scala.concurrent.duration.FiniteDuration;
 /**
  * A scheduler for delays of any length. Pekko's own scheduler refuses delays above 248 days, because it counts ticks in
  * an {@code int}; timers for sessions or certificates would fail. {@code ziti-transport.conf} names this class, so all
- * timers of a node use it.
+ * timers of a node use it. A task that sets its next timer while the actor system terminates ends without an error.
  */
 public final class LongDelayScheduler extends LightArrayRevolverScheduler {
     /** Half of the longest delay that Pekko accepts with its default tick. */
@@ -40,9 +41,9 @@ public final class LongDelayScheduler extends LightArrayRevolverScheduler {
     @Override
     public Cancellable scheduleOnce(FiniteDuration delay, Runnable task, ExecutionContext executor) {
         if (!isTooLong(delay)) {
-            return super.scheduleOnce(delay, task, executor);
+            return super.scheduleOnce(delay, untilShutdown(task), executor);
         }
-        LongDelay wait = new LongDelay(task, executor);
+        LongDelay wait = new LongDelay(untilShutdown(task), executor);
         wait.next(delay);
         return wait;
     }
@@ -62,7 +63,24 @@ public final class LongDelayScheduler extends LightArrayRevolverScheduler {
     @SuppressWarnings("deprecation") // Pekko builds fixed rates on it.
     public Cancellable schedule(
             FiniteDuration initialDelay, FiniteDuration interval, Runnable task, ExecutionContext executor) {
-        return super.schedule(bounded(initialDelay), bounded(interval), task, executor);
+        return super.schedule(bounded(initialDelay), bounded(interval), untilShutdown(task), executor);
+    }
+
+    /** A task may already wait for a thread when the scheduler stops. Pekko would log its refused timer as an error. */
+    private static Runnable untilShutdown(Runnable task) {
+        if (task instanceof Scheduler.TaskRunOnClose) {
+            // Pekko finds these by their type.
+            return task;
+        }
+        return () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                if (!isShutdown(e)) {
+                    throw e;
+                }
+            }
+        };
     }
 
     private boolean isTooLong(FiniteDuration delay) {

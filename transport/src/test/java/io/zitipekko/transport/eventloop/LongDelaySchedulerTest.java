@@ -1,17 +1,21 @@
 package io.zitipekko.transport.eventloop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Cancellable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
 class LongDelaySchedulerTest {
@@ -48,6 +52,24 @@ class LongDelaySchedulerTest {
                 .matches(refused -> LongDelayScheduler.isShutdown((RuntimeException) refused));
         assertThat(LongDelayScheduler.isShutdown(new IllegalStateException("a bug")))
                 .isFalse();
+    }
+
+    @Test
+    void aTaskThatSetsItsNextTimerAfterTheShutdownEndsQuietly() throws Exception {
+        BlockingQueue<Runnable> due = new LinkedBlockingQueue<>();
+        ExecutionContext later = ExecutionContext.fromExecutor(due::add);
+        LongDelayScheduler scheduler = new LongDelayScheduler(system.settings().config(), system.log(), Thread::new);
+        Runnable again = () -> scheduler.scheduleOnce(Duration.ofSeconds(1), () -> {}, later);
+        scheduler.scheduleOnce(Duration.ZERO, again, later);
+        scheduler.scheduleAtFixedRate(Duration.ZERO, Duration.ofDays(1), again, later);
+        scheduler.scheduleWithFixedDelay(Duration.ZERO, Duration.ofDays(1), again, later);
+        scheduler.scheduleOnce(Duration.ZERO, () -> Integer.parseInt("a bug"), later);
+        scheduler.close();
+
+        for (int i = 0; i < 3; i++) {
+            assertThatCode(due.take()::run).doesNotThrowAnyException();
+        }
+        assertThatThrownBy(due.take()::run).isInstanceOf(NumberFormatException.class);
     }
 
     @Test
