@@ -505,7 +505,9 @@ final class Membership {
             transferHere("", RESIGN).toCompletableFuture().get(RESIGN.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (TimeoutException e) {
+            LOG.info("no member took over the leadership in time: the others will hold an election");
+        } catch (ExecutionException e) {
             LOG.info("leadership transfer failed ({}): the other members will hold an election", Explanation.of(e));
         }
     }
