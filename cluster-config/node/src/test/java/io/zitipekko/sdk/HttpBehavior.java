@@ -78,7 +78,9 @@ abstract class HttpBehavior {
                 .toStrict(60_000, SocketsIT.overlay.applications())
                 .thenApply(body -> request.method().equals(HttpMethods.POST)
                         ? response.withEntity(body)
-                        : response.withEntity("hello"));
+                        : response.withEntity("hello"))
+                // A test cuts its upload short.
+                .exceptionally(cut -> response.withStatus(400));
     }
 
     @AfterAll

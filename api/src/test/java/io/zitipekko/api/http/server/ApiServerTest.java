@@ -387,6 +387,19 @@ class ApiServerTest {
     }
 
     @Test
+    void aBodyThatIsCutShortIsNoErrorOfTheServer() throws Exception {
+        for (String framing : List.of("Content-Length: 100", "Transfer-Encoding: chunked")) {
+        try (Socket socket = connect()) {
+            socket.getOutputStream().write(head("POST /things HTTP/1.1", framing));
+            socket.getOutputStream().write("9\r\n{".getBytes(StandardCharsets.US_ASCII));
+            socket.shutdownOutput();
+
+            assertThat(readWhatIsThere(socket)).startsWith("HTTP/1.1 4");
+        }
+        }
+    }
+
+    @Test
     void aBodyOverTheLimitIsRefusedBareAndEndsTheConnection() throws Exception {
         HttpResponse<String> response = post("/things", "{\"a\":\"" + "x".repeat(1 << 20) + "\"}");
 
