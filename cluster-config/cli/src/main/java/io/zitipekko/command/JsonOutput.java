@@ -17,7 +17,11 @@ public final class JsonOutput {
 
     /** Prints the payload of a response in the API's envelope, as OpenZiti's CLI does. */
     public void printData(JsonNode data) {
-        System.out.println(
-                JsonNodeFactory.instance.objectNode().set("data", data).toPrettyString());
+        System.out.println(text(JsonNodeFactory.instance.objectNode().set("data", data)));
+    }
+
+    /** The same value, with escapes also for the characters that JSON allows but a terminal would act on. */
+    public static String text(JsonNode value) {
+        return TerminalText.lines(value.toPrettyString().replace("\r\n", "\n"));
     }
 }

@@ -24,11 +24,13 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +59,8 @@ public final class ManagementClient {
             "revocations",
             "sessions",
             "terminators");
+
+    private static final Pattern NOT_IN_URL = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]|%(?!\\p{XDigit}{2})");
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -366,6 +370,15 @@ public final class ManagementClient {
         return exchange("GET", base + collection + query, null);
     }
 
+    /** @throws ManagementException if this part of an answer is anything else */
+    public static ObjectNode object(JsonNode data) {
+        if (data instanceof ObjectNode object) {
+            return object;
+        }
+        throw new ManagementException("the controller answered with a JSON "
+                + data.getNodeType().name().toLowerCase(Locale.ROOT) + " (expected: an object): is it a controller?");
+    }
+
     /** A text as a value in a filter. */
     public static String quoted(String text) {
         return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
@@ -422,7 +435,7 @@ public final class ManagementClient {
         }
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of(found.get(0).path("id").asText());
+                : Optional.of(found.path(0).path("id").asText());
     }
 
     private JsonNode send(String method, String path, @org.jspecify.annotations.Nullable ObjectNode body) {
@@ -457,7 +470,7 @@ public final class ManagementClient {
         for (String url : controllers.inTurn()) {
             try {
                 settings.sending(method, url + path, body);
-                HttpAnswer answer = http.sendAndWait(method, URI.create(url + path), headers, body);
+                HttpAnswer answer = http.sendAndWait(method, URI.create(url + escaped(path)), headers, body);
                 settings.results().accept(method + " " + url + path + ": " + answer.status());
                 JsonNode json = answer.body().isBlank() ? MissingNode.getInstance() : JSON.readTree(answer.body());
                 boolean done = answer.status() < 300 || tolerated.contains(answer.status());
@@ -481,6 +494,12 @@ public final class ManagementClient {
             }
         }
         throw Objects.requireNonNull(failure, "at least one controller is required");
+    }
+
+    /** Paths contain ids from answers and arguments, and an id may be any text. */
+    private static String escaped(String path) {
+        return NOT_IN_URL.matcher(path).replaceAll(found -> URLEncoder.encode(found.group(), StandardCharsets.UTF_8)
+                .replace("+", "%20"));
     }
 
     private static ManagementException interrupted(InterruptedException e) {

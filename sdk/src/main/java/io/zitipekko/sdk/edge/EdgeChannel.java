@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.edge;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -371,9 +372,16 @@ public final class EdgeChannel implements ChannelHandler {
     /** Lists the circuits that end here, so that routers and controllers can compare them with theirs. */
     private void tellCircuits(Message request) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode().put("success", true);
-        answer.putArray("errors");
+        ArrayNode errors = answer.putArray("errors");
         ObjectNode values = answer.putObject("values");
-        List<String> wanted = request.headers().strings(EdgeHeader.INSPECT_REQUESTED_VALUES);
+        List<String> wanted = List.of();
+        try {
+            wanted = request.headers().strings(EdgeHeader.INSPECT_REQUESTED_VALUES);
+        } catch (IllegalArgumentException malformed) {
+            // No reason to close the channel, and all its connections with it.
+            answer.put("success", false);
+            errors.add("the requested values cannot be read: " + malformed.getMessage());
+        }
         for (MessageSink sink : sinks.values()) {
             if (sink instanceof CircuitConnection connection && wanted.contains("circuit:" + connection.circuit())) {
                 values.putRawValue(

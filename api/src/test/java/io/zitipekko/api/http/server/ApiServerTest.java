@@ -389,13 +389,13 @@ class ApiServerTest {
     @Test
     void aBodyThatIsCutShortIsNoErrorOfTheServer() throws Exception {
         for (String framing : List.of("Content-Length: 100", "Transfer-Encoding: chunked")) {
-        try (Socket socket = connect()) {
-            socket.getOutputStream().write(head("POST /things HTTP/1.1", framing));
-            socket.getOutputStream().write("9\r\n{".getBytes(StandardCharsets.US_ASCII));
-            socket.shutdownOutput();
+            try (Socket socket = connect()) {
+                socket.getOutputStream().write(head("POST /things HTTP/1.1", framing));
+                socket.getOutputStream().write("9\r\n{".getBytes(StandardCharsets.US_ASCII));
+                socket.shutdownOutput();
 
-            assertThat(readWhatIsThere(socket)).startsWith("HTTP/1.1 4");
-        }
+                assertThat(readWhatIsThere(socket)).startsWith("HTTP/1.1 4");
+            }
         }
     }
 

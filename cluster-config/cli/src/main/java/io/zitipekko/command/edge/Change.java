@@ -69,7 +69,7 @@ public abstract class Change implements Runnable {
     protected void report(JsonNode answer, String collection) {
         System.out.println(
                 json.isRequested()
-                        ? answer.toPrettyString()
+                        ? JsonOutput.text(answer)
                         : "changed " + Creation.one(collection) + " " + TerminalText.line(entity));
     }
 

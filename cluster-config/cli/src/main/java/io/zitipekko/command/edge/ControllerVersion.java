@@ -18,7 +18,7 @@ final class ControllerVersion implements Runnable {
     public void run() {
         JsonNode answer = SavedLogin.load().client().call("GET", "version", null);
         if (json.isRequested()) {
-            System.out.println(answer.toPrettyString());
+            System.out.println(JsonOutput.text(answer));
             return;
         }
         Table table = new Table("VERSION", "REVISION", "BUILT", "RUNTIME");

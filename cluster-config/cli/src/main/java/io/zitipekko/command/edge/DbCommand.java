@@ -36,7 +36,7 @@ public final class DbCommand {
         }
 
         void print(JsonNode answer, String text) {
-            System.out.println(json.isRequested() ? answer.toPrettyString() : TerminalText.lines(text));
+            System.out.println(json.isRequested() ? JsonOutput.text(answer) : TerminalText.lines(text));
         }
     }
 

@@ -3,7 +3,6 @@ package io.zitipekko.command.edge;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Subcommands;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import picocli.CommandLine.Command;
@@ -29,8 +28,8 @@ final class ShowCommand {
             JsonNode value = answer.path("data").path(field);
             System.out.println(
                     json.isRequested()
-                            ? answer.toPrettyString()
-                            : TerminalText.lines(value.isMissingNode() ? "null" : value.toPrettyString()));
+                            ? JsonOutput.text(answer)
+                            : value.isMissingNode() ? "null" : JsonOutput.text(value));
         }
     }
 

@@ -61,7 +61,7 @@ public final class FabricChange {
                     .put("down", down)
                     .put("staticCost", cost);
             JsonNode answer = client.patch("links", client.resolve("links", id), fields.body());
-            System.out.println(json.isRequested() ? answer.toPrettyString() : "changed link " + id);
+            System.out.println(json.isRequested() ? JsonOutput.text(answer) : "changed link " + id);
         }
     }
 

@@ -81,7 +81,7 @@ public final class InspectCommand implements Callable<Integer> {
         ManagementClient client = SavedLogin.load().client().inFabric().withoutEffect();
         JsonNode answer = Progress.during("asking the nodes", () -> client.call("POST", "inspections", request));
         if (json.isRequested()) {
-            System.out.println(answer.toPrettyString());
+            System.out.println(JsonOutput.text(answer));
         } else {
             for (JsonNode value : answer.path("values")) {
                 print(value.path("appId").asText() + "." + value.path("name").asText(), text(value.path("value")));
@@ -134,7 +134,7 @@ public final class InspectCommand implements Callable<Integer> {
             return value.asText();
         }
         if (format.equals("json")) {
-            return value.toPrettyString();
+            return JsonOutput.text(value);
         }
         DumperOptions style = new DumperOptions();
         style.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);

@@ -60,9 +60,9 @@ final class NetworkApi {
     }
 
     ObjectNode export(boolean forOpenZiti) {
-        return (ObjectNode) call(
+        return ManagementClient.object(call(
                 "exporting",
-                client -> client.network("GET", forOpenZiti ? "network?format=openziti" : "network", null));
+                client -> client.network("GET", forOpenZiti ? "network?format=openziti" : "network", null)));
     }
 
     private JsonNode call(String work, Function<ManagementClient, Optional<JsonNode>> operation) {

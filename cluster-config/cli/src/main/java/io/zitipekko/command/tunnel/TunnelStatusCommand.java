@@ -3,6 +3,7 @@ package io.zitipekko.command.tunnel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.zitipekko.command.JsonOutput;
 import io.zitipekko.node.agent.AgentProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class TunnelStatusCommand implements Callable<Integer> {
                     .readValue(process.tunnelStatus());
         }
         if (json) {
-            System.out.println(found.toPrettyString());
+            System.out.println(JsonOutput.text(found));
             return 0;
         }
         String gap = "";

@@ -2,9 +2,6 @@ package io.zitipekko.node.agent;
 
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.cluster.MemberCalls;
-import io.zitipekko.node.logging.LogLevel;
-import io.zitipekko.node.logging.LogLevelSwitch;
-import io.zitipekko.transport.control.StackDump;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.version.ProductVersion;
 import java.io.File;
@@ -15,13 +12,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -82,9 +77,7 @@ public final class ProcessSocket implements AutoCloseable {
 
     private final ServerSocketChannel socket;
     private final Path file;
-    private final ProcessInfo info;
-    private final MemberCalls members;
-    private final Supplier<String> status;
+    private final ProcessRequests requests;
     private final Set<PosixFilePermission> mode;
     private final Semaphore places = new Semaphore(MOST_REQUESTS);
 
@@ -92,10 +85,8 @@ public final class ProcessSocket implements AutoCloseable {
             throws IOException {
         this.mode = file.startsWith(SERVICE_FOLDER) ? PosixFilePermissions.fromString("rwxrwx---") : OWNER_ONLY;
         this.socket = bind(file, mode);
-        this.status = status;
         this.file = file;
-        this.info = info;
-        this.members = members;
+        this.requests = new ProcessRequests(info, members, status);
     }
 
     /**
@@ -210,71 +201,12 @@ public final class ProcessSocket implements AutoCloseable {
     private void answer(SocketChannel request) {
         TOO_LATE.execute(() -> close(request));
         try (request) {
-            ByteBuffer head = read(request, MARK.length + 1);
-            byte[] mark = new byte[MARK.length];
-            head.get(mark);
-            if (!MessageDigest.isEqual(mark, MARK)) {
-                return;
-            }
-            byte operation = head.get();
-            switch (operation) {
-                case INFO -> write(request, info.json());
-                case STACK -> write(request, StackDump.ofProcess());
-                case STATS, MEMORY -> write(request, ProcessReport.stats());
-                case VERSION -> write(request, "Java " + Runtime.version() + "\n");
-                case SET_LOG_LEVEL ->
-                    write(request, setLogLevel(read(request, 1).get()) + "\n");
-                case TUNNEL_STATUS -> write(request, status.get());
-                case CHANNEL -> serve(request);
-                // The newer request for capabilities has no other answer from a process that does not know it.
-                case 0x16 -> {}
-                default ->
-                    write(
-                            request,
-                            "this process is not written in Go, and does not support request " + operation + "\n");
-            }
+            requests.answer(request);
         } catch (IOException e) {
             LOG.debug("a 'ziti agent' request was aborted: {}", Explanation.of(e));
         } finally {
             places.release();
         }
-    }
-
-    private static String setLogLevel(byte code) {
-        Optional<LogLevel> level = LogLevel.ofCode(code);
-        if (level.isEmpty()) {
-            return LogLevel.unknown(code);
-        }
-        return LogLevelSwitch.set(level.get())
-                ? LOG_LEVEL_SET + " to " + level.get()
-                : "this program cannot change its log level";
-    }
-
-    private void serve(SocketChannel request) throws IOException {
-        byte wanted = read(request, 1).get();
-        byte own = info.type().equals("controller") ? CONTROLLER : ROUTER;
-        if (wanted == ANY
-                || wanted == own && !info.type().equals(TUNNELER)
-                || wanted == ROUTER && RouterAgent.isPresent()) {
-            new AgentChannel(request, info.id(), new ClusterRequests(members)).serve();
-        } else {
-            write(request, "this process is a " + info.type());
-        }
-    }
-
-    private static ByteBuffer read(SocketChannel from, int length) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(length);
-        while (bytes.hasRemaining()) {
-            if (from.read(bytes) < 0) {
-                throw new IOException(
-                        "the request was truncated after " + bytes.position() + " of " + length + " bytes");
-            }
-        }
-        return bytes.flip();
-    }
-
-    private static void write(SocketChannel to, String text) throws IOException {
-        write(to, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     static void write(SocketChannel to, ByteBuffer bytes) throws IOException {

@@ -48,12 +48,11 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
     public sealed interface Command {}
 
     /** @param removed ids of the controllers that were removed; an OpenZiti controller names none */
-    private record Announced(ControllerId from, UpdateCtrlAddresses addresses, List<String> removed)
-            implements Command {}
+    private record Announced(ControllerId from, UpdateCtrlAddresses addresses, Headers headers) implements Command {}
 
     private record LeaderIs(ControllerId leader, long index) implements Command {}
 
-    private record AddressChanged(ControllerId controller, TransportAddress address) implements Command {}
+    private record AddressChanged(ControllerId controller, String address) implements Command {}
 
     private record AskLeader() implements Command {}
 
@@ -97,8 +96,7 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
         messages.on(
                         ControlContentType.UPDATE_CTRL_ADDRESSES,
                         UpdateCtrlAddresses.parser(),
-                        (from, m, body) -> self.tell(new Announced(
-                                from.controller(), body, m.headers().strings(ControlHeader.REMOVED_CONTROLLERS))))
+                        (from, m, body) -> self.tell(new Announced(from.controller(), body, m.headers())))
                 .on(
                         ControlContentType.UPDATE_CLUSTER_LEADER,
                         UpdateClusterLeader.parser(),
@@ -107,8 +105,7 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
                     if (body.containsData(NEW_ADDRESS)) {
                         self.tell(new AddressChanged(
                                 from.controller(),
-                                TransportAddress.parse(
-                                        body.getDataOrThrow(NEW_ADDRESS).toString(StandardCharsets.UTF_8))));
+                                body.getDataOrThrow(NEW_ADDRESS).toString(StandardCharsets.UTF_8)));
                     }
                 });
         connections.onChange(new ControllerClient.Listener() {
@@ -190,13 +187,7 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
                 continue;
             }
             for (CtrlEndpoint e : c.getEndpointsList()) {
-                try {
-                    announced.add(TransportAddress.parse(e.getAddress()));
-                } catch (IllegalArgumentException bad) {
-                    getContext()
-                            .getLog()
-                            .warn("controller {} advertises an invalid address: {}", m.from(), bad.getMessage());
-                }
+                advertised(m.from(), e.getAddress()).ifPresent(announced::add);
             }
         }
         if (announced.isEmpty()) {
@@ -218,6 +209,15 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
         return this;
     }
 
+    private Optional<TransportAddress> advertised(ControllerId controller, String address) {
+        try {
+            return Optional.of(TransportAddress.parse(address));
+        } catch (IllegalArgumentException bad) {
+            getContext().getLog().warn("controller {} advertises an invalid address: {}", controller, bad.getMessage());
+            return Optional.empty();
+        }
+    }
+
     /** Whether a controller will move to this address. The list has only the present one. */
     private boolean isNext(TransportAddress address, UpdateCtrlAddresses list) {
         return moves.entrySet().stream()
@@ -235,9 +235,21 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
         if (Long.compareUnsigned(m.addresses().getIndex(), removedIndex) < 0) {
             return;
         }
+        List<String> removed;
+        try {
+            removed = m.headers().strings(ControlHeader.REMOVED_CONTROLLERS);
+        } catch (IllegalArgumentException bad) {
+            getContext()
+                    .getLog()
+                    .warn(
+                            "controller {} sent an unreadable list of removed controllers: {}",
+                            m.from(),
+                            bad.getMessage());
+            return;
+        }
         removedIndex = m.addresses().getIndex();
-        connections.removed(Set.copyOf(m.removed()));
-        for (String id : m.removed()) {
+        connections.removed(Set.copyOf(removed));
+        for (String id : removed) {
             if (!id.isEmpty()) {
                 moves.remove(new ControllerId(id));
             }
@@ -277,11 +289,12 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
      */
     private Behavior<Command> onAddressChanged(AddressChanged m) {
         Optional<TransportAddress> now = connections.addressOf(m.controller());
-        if (now.isEmpty() || now.get().equals(m.address())) {
+        Optional<TransportAddress> next = advertised(m.controller(), m.address());
+        if (now.isEmpty() || next.isEmpty() || now.equals(next)) {
             return this;
         }
-        moves.put(m.controller(), new Move(now.get(), m.address()));
-        connect(m.address(), Optional.of(m.controller()));
+        moves.put(m.controller(), new Move(now.get(), next.get()));
+        connect(next.get(), Optional.of(m.controller()));
         remember.accept(Set.copyOf(children.keySet()));
         return this;
     }

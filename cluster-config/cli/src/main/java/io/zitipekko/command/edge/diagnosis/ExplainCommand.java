@@ -9,6 +9,7 @@ import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.run.Foreground;
+import io.zitipekko.management.ManagementClient;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
@@ -93,7 +94,7 @@ public final class ExplainCommand implements Callable<Integer> {
                             trace -> ConnectionTable.of(ziti, trace).whenComplete((rows, failure) -> trace.close()));
             Optional<String> refusal = Foreground.await(dialed.handle((connection, failure) ->
                     Optional.ofNullable(failure).map(cause -> Explanation.of(ZitiException.unwrapped(cause)))));
-            ObjectNode answer = (ObjectNode) Foreground.await(ziti.get(choice.explain(service, true)));
+            ObjectNode answer = ManagementClient.object(Foreground.await(ziti.get(choice.explain(service, true))));
             if (refusal.isEmpty()) {
                 answer.set("connections", Foreground.await(dialed));
             } else if (!answer.path("result").asText().equals("failed") && !needsAddress(answer)) {

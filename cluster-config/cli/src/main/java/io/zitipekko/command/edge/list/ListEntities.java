@@ -165,7 +165,7 @@ public abstract class ListEntities implements Runnable {
             table = json.isRequested() ? Optional.empty() : Optional.of(table(kind, answer.path("data"), lookups));
         }
         if (table.isEmpty()) {
-            System.out.println(answer.toPrettyString());
+            System.out.println(JsonOutput.text(answer));
             return;
         }
         output.print(table.get());
