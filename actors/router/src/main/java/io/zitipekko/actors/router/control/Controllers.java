@@ -47,7 +47,7 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
     /** Messages of this actor. */
     public sealed interface Command {}
 
-    /** @param removed ids of the controllers that were removed; an OpenZiti controller names none */
+    /** @param headers name the controllers that were removed; an OpenZiti controller names none */
     private record Announced(ControllerId from, UpdateCtrlAddresses addresses, Headers headers) implements Command {}
 
     private record LeaderIs(ControllerId leader, long index) implements Command {}
