@@ -1,162 +1,191 @@
 package io.zitipekko.transport.dial;
 
-import io.zitipekko.transport.eventloop.EventLoopConfigurator;
+import io.zitipekko.transport.eventloop.Selectors;
+import io.zitipekko.transport.eventloop.Watch;
+import io.zitipekko.transport.linux.OwnSockets;
+import io.zitipekko.transport.tcp.TcpSocket;
 import io.zitipekko.transport.text.Cause;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.apache.pekko.actor.AbstractActorWithTimers;
-import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.Props;
-import org.apache.pekko.actor.Terminated;
-import org.apache.pekko.io.Tcp;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Cancellable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One dial (RFC 8305). Tries the addresses of a name one after the other. The next attempt starts when the previous one
- * has failed or 250 ms have passed. The first connection goes to the stream; the others are closed.
- *
- * <pre>
- *   stream --Connect(name)--> race --+--> ConnectAttempt(address 1) --> Pekko's TCP manager
- *      ^                             +--> ConnectAttempt(address 2) --> Pekko's TCP manager
- *      +------ Connected (from the connection itself) ------'
- * </pre>
+ * has failed or 250 ms have passed. The first connection wins, and the others are closed. Thread-safe.
  */
-final class ConnectRace extends AbstractActorWithTimers {
-    static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(250);
-    /**
-     * Time until this actor stops. Pekko closes a connection whose dialer stops before a stream has taken it over. A
-     * stream that has not done so by then never will.
-     */
-    private static final Duration UNTIL_TAKEN = Duration.ofSeconds(5);
+final class ConnectRace {
+    private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(250);
 
-    /** An attempt is connected. */
-    record Answered(ActorRef connection, Tcp.Connected connected) {}
-
-    /** An attempt has failed. */
-    record Failed(InetAddress address, Throwable reason) {}
-
-    private record Known(List<InetAddress> addresses) {}
-
-    private record Unknown(Throwable reason) {}
-
-    private enum Time {
-        NEXT_ATTEMPT,
-        OVER,
-        TAKEN
-    }
-
-    private final Tcp.Connect wanted;
-    private final ActorRef stream;
-    private final NameLookUps names;
+    private final ActorSystem system;
+    private final String host;
+    private final int port;
+    private final Duration timeout;
+    private final Optional<InetSocketAddress> local;
+    private final CompletableFuture<TcpSocket> winner = new CompletableFuture<>();
     private final Queue<InetAddress> untried = new ArrayDeque<>();
     /** The outcome of each attempt: its failure, or empty while it may still succeed. */
     private final Map<InetAddress, Optional<Throwable>> tried = new LinkedHashMap<>();
 
+    private final List<Watch> losers = new ArrayList<>();
     private boolean resolved;
 
-    private ConnectRace(NameLookUps names, Tcp.Connect wanted, ActorRef stream) {
-        this.names = names;
-        this.wanted = wanted;
-        this.stream = stream;
+    /** @param local a resolved address is used as it is; an unresolved one names an interface */
+    ConnectRace(ActorSystem system, String host, int port, Duration timeout, Optional<InetSocketAddress> local) {
+        this.system = system;
+        this.host = host;
+        this.port = port;
+        this.timeout = timeout;
+        this.local = local;
     }
 
-    static Props props(NameLookUps names, Tcp.Connect wanted, ActorRef stream) {
-        return Props.create(ConnectRace.class, () -> new ConnectRace(names, wanted, stream))
-                .withDispatcher(EventLoopConfigurator.DISPATCHER);
+    /** Fails with a {@link DialException}. Cancelling the future ends all attempts. */
+    CompletableFuture<TcpSocket> run(CompletionStage<List<InetAddress>> addresses) {
+        Cancellable over = system.scheduler().scheduleOnce(timeout, () -> fail(null), system.dispatcher());
+        var unused = winner.whenComplete((socket, failure) -> {
+            over.cancel();
+            closeLosers();
+        });
+        addresses.whenComplete((known, failure) -> {
+            if (failure == null) {
+                begin(known);
+            } else {
+                fail(Cause.of(failure));
+            }
+        });
+        return winner;
     }
 
-    @Override
-    public void preStart() {
-        // When the stream is cancelled, its attempts end, too.
-        getContext().watch(stream);
-        getTimers().startSingleTimer(Time.OVER, Time.OVER, timeout());
-        ActorRef self = getSelf();
-        names.addresses(wanted.remoteAddress().getHostString())
-                .whenComplete((addresses, failure) ->
-                        self.tell(failure == null ? new Known(addresses) : new Unknown(failure), ActorRef.noSender()));
+    private void begin(List<InetAddress> addresses) {
+        synchronized (this) {
+            resolved = true;
+            untried.addAll(AddressOrder.interleaved(addresses));
+        }
+        tryNext(0);
     }
 
-    private Duration timeout() {
-        return Duration.ofNanos(wanted.timeout().get().toNanos());
-    }
-
-    @Override
-    public Receive createReceive() {
-        return receiveBuilder()
-                .match(Known.class, known -> {
-                    resolved = true;
-                    untried.addAll(AddressOrder.interleaved(known.addresses()));
-                    tryNext();
-                })
-                .match(Unknown.class, unknown -> fail(unknown.reason()))
-                .match(Failed.class, failed -> {
-                    tried.put(failed.address(), Optional.of(failed.reason()));
-                    tryNext();
-                })
-                .match(Answered.class, this::succeed)
-                .matchEquals(Time.NEXT_ATTEMPT, time -> tryNext())
-                .matchEquals(Time.OVER, time -> fail(null))
-                .match(Terminated.class, gone -> getContext().stop(getSelf()))
-                .build();
-    }
-
-    private void tryNext() {
-        InetAddress next = untried.poll();
-        if (next != null) {
-            tried.put(next, Optional.empty());
-            getContext().actorOf(ConnectAttempt.props(wanted, next));
-            getTimers().startSingleTimer(Time.NEXT_ATTEMPT, Time.NEXT_ATTEMPT, BETWEEN_ATTEMPTS);
-        } else if (tried.values().stream().allMatch(Optional::isPresent)) {
+    /** @param attempts their number when this was planned; a timer is outdated if another attempt has begun since */
+    private void tryNext(int attempts) {
+        InetAddress next;
+        boolean more;
+        synchronized (this) {
+            if (winner.isDone() || attempts < tried.size()) {
+                return;
+            }
+            next = untried.poll();
+            more = !untried.isEmpty();
+            if (next != null) {
+                tried.put(next, Optional.empty());
+                attempts = tried.size();
+            } else if (!tried.values().stream().allMatch(Optional::isPresent)) {
+                return;
+            }
+        }
+        if (next == null) {
             fail(null);
+            return;
+        }
+        if (more) {
+            int planned = attempts;
+            system.scheduler().scheduleOnce(BETWEEN_ATTEMPTS, () -> tryNext(planned), system.dispatcher());
+        }
+        attempt(next);
+    }
+
+    private void attempt(InetAddress address) {
+        try {
+            SocketChannel channel = SocketChannel.open();
+            Watch watch = Selectors.get(system).watch(channel);
+            enter(watch);
+            InetSocketAddress own = local.isEmpty() ? null : ownAddress(local.get(), address);
+            OwnSockets.prepare(channel, own);
+            if (own != null) {
+                channel.bind(own);
+            }
+            channel.connect(new InetSocketAddress(address, port));
+            watch.tell(ready -> finish(address, channel, watch));
+            finish(address, channel, watch);
+        } catch (IOException | UnsupportedAddressTypeException e) {
+            failed(address, e);
         }
     }
 
-    private void succeed(Answered first) {
-        getTimers().cancelAll();
-        ActorRef winner = getSender();
-        getContext().getChildren().forEach(attempt -> {
-            if (!attempt.equals(winner)) {
-                getContext().stop(attempt);
+    private static InetSocketAddress ownAddress(InetSocketAddress own, InetAddress remote) throws ConnectException {
+        return own.isUnresolved()
+                ? new InetSocketAddress(new LocalInterface(own.getHostString()).towards(remote), 0)
+                : own;
+    }
+
+    private void finish(InetAddress address, SocketChannel channel, Watch watch) {
+        try {
+            if (!channel.finishConnect()) {
+                watch.await(SelectionKey.OP_CONNECT);
+                return;
             }
-        });
-        Tcp.Connected connected = first.connected();
-        stream.tell(
-                new Tcp.Connected(
-                        connected.remoteAddress(),
-                        new ConnectedAddress(connected.localAddress(), connected.remoteAddress())),
-                first.connection());
-        getTimers().startSingleTimer(Time.TAKEN, Time.TAKEN, UNTIL_TAKEN);
-        getContext()
-                .become(receiveBuilder()
-                        .match(Terminated.class, gone -> getContext().stop(getSelf()))
-                        .matchEquals(Time.TAKEN, time -> getContext().stop(getSelf()))
-                        // These come from attempts that were stopped too late.
-                        .match(Answered.class, late -> {})
-                        .match(Failed.class, late -> {})
-                        .build());
+            TcpSocket socket = new TcpSocket(channel, watch);
+            if (leave(watch) && !winner.complete(socket)) {
+                socket.close();
+            }
+        } catch (IOException e) {
+            failed(address, e);
+        }
+    }
+
+    private void failed(InetAddress address, Throwable reason) {
+        synchronized (this) {
+            tried.put(address, Optional.of(reason));
+        }
+        tryNext(Integer.MAX_VALUE);
+    }
+
+    private synchronized void enter(Watch watch) {
+        losers.add(watch);
+        if (winner.isDone()) {
+            closeLosers();
+        }
+    }
+
+    private synchronized boolean leave(Watch watch) {
+        return losers.remove(watch);
+    }
+
+    private synchronized void closeLosers() {
+        losers.forEach(Watch::close);
+        losers.clear();
     }
 
     private void fail(@Nullable Throwable lookUp) {
-        Throwable reason = lookUp == null ? null : Cause.of(lookUp);
-        DialException failure = new DialException(
-                target(), reason == null ? reasons() : nameFailure(reason), reason == null ? firstCause() : reason);
-        stream.tell(new Tcp.CommandFailed(wanted).withCause(failure), getSelf());
-        getContext().stop(getSelf());
+        DialException failure;
+        synchronized (this) {
+            failure = lookUp == null
+                    ? new DialException(target(), reasons(), firstCause())
+                    : new DialException(target(), nameFailure(lookUp), lookUp);
+        }
+        winner.completeExceptionally(failure);
     }
 
     private String target() {
-        String host = wanted.remoteAddress().getHostString();
-        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":"
-                + wanted.remoteAddress().getPort();
+        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
     }
 
     private static String nameFailure(Throwable reason) {
@@ -181,19 +210,24 @@ final class ConnectRace extends AbstractActorWithTimers {
     }
 
     private boolean isLiteral() {
-        return tried.keySet()
-                .iterator()
-                .next()
-                .getHostAddress()
-                .equals(wanted.remoteAddress().getHostString());
+        return tried.keySet().iterator().next().getHostAddress().equals(host);
     }
 
     private String text(Optional<Throwable> outcome) {
-        return outcome.isEmpty() ? "timed out after " + seconds() : ConnectAttempt.text(outcome.get());
+        return outcome.isEmpty() ? "timed out after " + seconds() : text(outcome.get());
+    }
+
+    /** The operating system's reason in the middle of a sentence, e.g. "connection refused". */
+    private static String text(Throwable reason) {
+        String message = reason.getMessage();
+        if (message == null || message.isEmpty()) {
+            return reason.getClass().getSimpleName();
+        }
+        return message.substring(0, 1).toLowerCase(Locale.ROOT) + message.substring(1);
     }
 
     private String seconds() {
-        long millis = timeout().toMillis();
+        long millis = timeout.toMillis();
         return millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms";
     }
 

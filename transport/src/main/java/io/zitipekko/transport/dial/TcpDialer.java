@@ -1,31 +1,20 @@
 package io.zitipekko.transport.dial;
 
-import io.zitipekko.transport.eventloop.KeepAlive;
-import io.zitipekko.transport.eventloop.PekkoHooks;
 import io.zitipekko.transport.eventloop.ReadAhead;
+import io.zitipekko.transport.tcp.SocketStage;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.actor.AbstractExtensionId;
-import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
-import org.apache.pekko.io.Inet;
-import org.apache.pekko.io.TcpSO;
-import org.apache.pekko.stream.impl.io.OutgoingConnectionStage;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
-import scala.concurrent.duration.FiniteDuration;
-import scala.jdk.javaapi.CollectionConverters;
-import scala.jdk.javaapi.FutureConverters;
-import scala.jdk.javaapi.OptionConverters;
 
 /**
  * Opens all outgoing TCP connections: links, control and edge channels, terminators, applications and commands. Tries
@@ -33,21 +22,19 @@ import scala.jdk.javaapi.OptionConverters;
  * one dialer.
  */
 public final class TcpDialer implements Extension {
-    private static final List<Inet.SocketOption> OPTIONS = List.of(TcpSO.tcpNoDelay(true), KeepAlive.OPTION);
     private static final Id ID = new Id();
 
-    private final ActorRef races;
+    private final ExtendedActorSystem system;
     private final NameLookUps names;
 
     private TcpDialer(ExtendedActorSystem system) {
-        PekkoHooks.check(system);
+        this.system = system;
         NameResolver resolver = system.settings()
                 .setup()
                 .get(NameResolver.Choice.class)
                 .map(NameResolver.Choice::resolver)
                 .orElse(NameResolver.SYSTEM);
         this.names = new NameLookUps(resolver, system.dispatchers().lookup("ziti.name-look-up"));
-        this.races = system.systemActorOf(ConnectRaces.props(names), "ziti-tcp-dialer");
     }
 
     /** The dialer of an actor system. */
@@ -90,23 +77,12 @@ public final class TcpDialer implements Extension {
     /** @param local a resolved address is used as it is; an unresolved one names an interface */
     private Flow<ByteString, ByteString, CompletionStage<TcpConnection>> open(
             String host, int port, Duration timeout, Optional<InetSocketAddress> local) {
-        // Tcp.outgoingConnection builds the same stage, but with Pekko's own manager, which tries only one address.
-        return Flow.fromGraph(new OutgoingConnectionStage(
-                        races,
-                        InetSocketAddress.createUnresolved(host, port),
-                        OptionConverters.toScala(local),
-                        CollectionConverters.asScala(OPTIONS).toList(),
-                        true,
-                        FiniteDuration.create(timeout.toMillis(), TimeUnit.MILLISECONDS)))
+        return Flow.fromGraph(new SocketStage(
+                        () -> new ConnectRace(system, host, port, timeout, local).run(names.addresses(host)),
+                        Optional.empty()))
                 .via(new ReadAhead())
-                .mapMaterializedValue(
-                        connected -> FutureConverters.asJava(connected).handle((connection, failure) -> {
-                            if (failure != null) {
-                                DialException dial = DialException.in(failure);
-                                throw new CompletionException(dial == null ? failure : dial);
-                            }
-                            return ConnectedAddress.connection(connection.localAddress());
-                        }));
+                .mapMaterializedValue(life ->
+                        life.connected().thenApply(socket -> new TcpConnection(socket.remote(), socket.local())));
     }
 
     /** All addresses of a name, the preferred one first. The look-up runs on a thread of its own. */

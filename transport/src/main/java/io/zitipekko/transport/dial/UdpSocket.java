@@ -1,6 +1,8 @@
 package io.zitipekko.transport.dial;
 
 import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.eventloop.Selectors;
+import io.zitipekko.transport.eventloop.Watch;
 import io.zitipekko.transport.linux.OwnSockets;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
@@ -11,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A UDP socket. The stage sends, and the {@link UdpSelector} receives for it.
+ * A UDP socket. The stage sends, and the {@link UdpReceiver} receives for it.
  *
  * <pre>
  *           +-----------+
@@ -153,7 +156,6 @@ public final class UdpSocket
     private final class Logic extends GraphStageLogic {
         private final CompletableFuture<Bound> bound;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
-        private final UdpSelector selector = UdpSelector.get(system);
         private final AsyncCallback<Runnable> inStage = createAsyncCallback(Runnable::run);
         private final @Nullable UdpServer server = servers.isEmpty() ? null : new UdpServer(servers);
         private final LogOnce drops = new LogOnce();
@@ -204,7 +206,7 @@ public final class UdpSocket
                     opened.channel.connect(server.address());
                 }
                 address = (InetSocketAddress) opened.channel.getLocalAddress();
-                selector.register(opened.channel, opened);
+                UdpReceiver.start(opened.channel, opened.watch, opened);
             } catch (IOException | IllegalArgumentException e) {
                 fail(server == null || e instanceof BindException ? cannotOpen(local, e) : e);
                 return;
@@ -225,7 +227,7 @@ public final class UdpSocket
                     datagram.checkSize();
                     if (current.channel.send(datagram.data().asByteBuffer(), datagram.peer())
                             < datagram.data().size()) {
-                        selector.awaitRoom(current.channel);
+                        current.watch.await(SelectionKey.OP_WRITE);
                         return;
                     }
                 } catch (PortUnreachableException e) {
@@ -279,7 +281,7 @@ public final class UdpSocket
 
         private void close() {
             if (socket != null) {
-                released = selector.close(socket.channel);
+                released = socket.watch.release();
                 socket = null;
             }
         }
@@ -292,13 +294,15 @@ public final class UdpSocket
         }
 
         /** A channel, and its datagrams on their way from the selector's thread to the stage. */
-        private final class Socket implements UdpSelector.Listener {
+        private final class Socket implements UdpReceiver.Listener {
             final DatagramChannel channel;
+            final Watch watch;
             private final ArrayDeque<Datagram> arrived = new ArrayDeque<>();
             private int waiting;
 
-            Socket(DatagramChannel channel) {
+            Socket(DatagramChannel channel) throws IOException {
                 this.channel = channel;
+                this.watch = Selectors.get(system).watch(channel);
             }
 
             @Override

@@ -1,7 +1,6 @@
 package io.zitipekko.transport.eventloop;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
@@ -9,18 +8,13 @@ import org.apache.pekko.dispatch.ExecutorServiceFactory;
 import org.apache.pekko.dispatch.MonitorableThreadFactory;
 
 /**
- * The executor of dispatcher {@code ziti.event-loop}: an event loop inside Pekko. A task submitted on a TCP selector's
- * thread runs on that thread at once. So selector, connection actor, TLS and routing of a connection share one thread,
+ * The executor of dispatcher {@code ziti.event-loop}: an event loop inside Pekko. A task submitted on a selector's
+ * thread runs on that thread at once. So selector, socket, TLS and routing of a connection share one thread,
  * and no other thread has to wake up. See {@link EventLoopExecutor}. {@code reference.conf} names this class.
  */
 public final class EventLoopConfigurator extends ExecutorServiceConfigurator {
     /** Id of the dispatcher for data streams: {@code ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER)}. */
     public static final String DISPATCHER = "ziti.event-loop";
-
-    /** Id of the dispatcher of the selectors' own loops. A thread with it in its name runs the tasks that it submits. */
-    public static final String SELECTOR_DISPATCHER = "ziti.event-loop-selector";
-
-    private static final String SELECTORS = "pekko.io.tcp.nr-of-selectors";
 
     private final EventLoopSettings settings;
 
@@ -28,19 +22,6 @@ public final class EventLoopConfigurator extends ExecutorServiceConfigurator {
     public EventLoopConfigurator(Config config, DispatcherPrerequisites prerequisites) {
         super(config, prerequisites);
         this.settings = EventLoopSettings.of(config);
-    }
-
-    /**
-     * Adds one TCP selector per processor to the configuration, because a configuration file cannot express this
-     * number. The system property {@code pekko.io.tcp.nr-of-selectors} takes precedence.
-     */
-    public static Config withSelectorPerProcessor(Config config) {
-        Config chosen = ConfigFactory.parseString(
-                SELECTORS + " = " + Runtime.getRuntime().availableProcessors());
-        return ConfigFactory.systemProperties()
-                .withOnlyPath(SELECTORS)
-                .withFallback(chosen)
-                .withFallback(config);
     }
 
     @Override

@@ -29,6 +29,7 @@ import scala.util.control.NonFatal;
  */
 final class EventLoopExecutor extends AbstractExecutorService {
     private static final long IDLE_SECONDS = 60;
+    private static final ThreadLocal<Boolean> SELECTS = ThreadLocal.withInitial(() -> false);
 
     private final ThreadPoolExecutor fallback;
     private final int maxRun;
@@ -48,9 +49,9 @@ final class EventLoopExecutor extends AbstractExecutorService {
         maxNanos = settings.maxTime().toNanos();
     }
 
-    /** Pekko names a thread after its dispatcher. {@link PekkoHooks} warns if it stops doing so. */
-    static boolean isSelector(Thread thread) {
-        return thread.getName().contains(EventLoopConfigurator.SELECTOR_DISPATCHER);
+    /** From now on the calling thread runs the tasks that it submits, to any event loop. */
+    static void adoptCurrentThread() {
+        SELECTS.set(true);
     }
 
     @Override
@@ -145,7 +146,7 @@ final class EventLoopExecutor extends AbstractExecutorService {
         }
 
         static Loop ofCurrentThread() {
-            return new Loop(isSelector(Thread.currentThread()));
+            return new Loop(SELECTS.get());
         }
     }
 }

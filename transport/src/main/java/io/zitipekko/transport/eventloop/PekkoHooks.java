@@ -2,9 +2,6 @@ package io.zitipekko.transport.eventloop;
 
 import io.zitipekko.transport.retry.LogOnce;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Scheduler;
 import org.slf4j.Logger;
@@ -29,29 +26,14 @@ public final class PekkoHooks {
         }
     }
 
-    /** Probes the hooks that {@code ziti-transport.conf} sets up. An application's system without that file has none. */
-    public static void check(ActorSystem system) {
-        var unused = check(system, PekkoHooks::missing);
+    /** Probes the scheduler that {@code ziti-transport.conf} sets up. An application's system without that file has another. */
+    static void check(ActorSystem system) {
+        if (system.scheduler() instanceof LongDelayScheduler && !takesLongDelays(system)) {
+            missing("the scheduler refuses long delays, so timers for sessions and certificates may fail");
+        }
     }
 
-    static CompletionStage<Void> check(ActorSystem system, Consumer<String> missing) {
-        var tcp = system.settings().config().getConfig("pekko.io.tcp");
-        if (!tcp.getString("worker-dispatcher").equals(EventLoopConfigurator.DISPATCHER)) {
-            return CompletableFuture.completedFuture(null);
-        }
-        if (!takesLongDelays(system)) {
-            missing.accept("the scheduler refuses long delays, so timers for sessions and certificates may fail");
-        }
-        return CompletableFuture.runAsync(
-                () -> {
-                    if (!EventLoopExecutor.isSelector(Thread.currentThread())) {
-                        missing.accept("TCP selector threads are not recognized, so forwarding is slower");
-                    }
-                },
-                system.dispatchers().lookup(tcp.getString("selector-dispatcher")));
-    }
-
-    private static boolean takesLongDelays(ActorSystem system) {
+    static boolean takesLongDelays(ActorSystem system) {
         Duration years = Duration.ofDays(10 * 365);
         Scheduler scheduler = system.scheduler();
         try {

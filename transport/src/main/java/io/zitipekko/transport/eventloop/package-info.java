@@ -1,4 +1,4 @@
-/** How sockets and their streams run: the dispatcher that keeps both on one thread, options, and reading. */
+/** The selectors, and the dispatcher that runs the stream of a socket on the thread of its selector. */
 @NullMarked
 package io.zitipekko.transport.eventloop;
 

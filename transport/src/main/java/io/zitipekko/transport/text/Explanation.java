@@ -27,7 +27,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
-import org.apache.pekko.stream.StreamTcpException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Explanation {
     private static final String UNEXPECTED = "unexpected error (ZITI_PEKKO_DEBUG=1 shows the stack trace)";
+
+    /** By name, because a command that only calls the API does not load Pekko. */
+    private static final String STREAM_FAILURE = "org.apache.pekko.stream.StreamTcpException";
 
     private Explanation() {}
 
@@ -68,7 +70,7 @@ public final class Explanation {
         String message = outer.getMessage();
         // When a connection is refused, the JDK's HTTP client tells so only by the class name of an exception without
         // message.
-        return outer instanceof StreamTcpException
+        return outer.getClass().getName().equals(STREAM_FAILURE)
                 || !(outer instanceof IOException) && (message == null || message.equals(inner.toString()));
     }
 
@@ -176,6 +178,7 @@ public final class Explanation {
         return t instanceof ClosedChannelException
                         || t instanceof EOFException
                         || String.valueOf(t.getMessage()).contains("onnection reset")
+                        || "Broken pipe".equals(t.getMessage())
                 ? "the peer closed the connection"
                 : null;
     }

@@ -183,7 +183,7 @@ final class UdpSocketTest {
         try (DatagramSocket sender = new DatagramSocket(0, LOOPBACK)) {
             await().atMost(PATIENCE).untilAsserted(() -> {
                 sender.send(new DatagramPacket(new byte[1], 1, port));
-                assertThat(thread.get()).contains("ziti.udp-selector");
+                assertThat(thread.get()).contains("event-loop-selector");
             });
         }
     }
@@ -294,7 +294,7 @@ final class UdpSocketTest {
     }
 
     @Test
-    void manySocketsShareOneThreadThatStopsWithTheSystem() throws Exception {
+    void manySocketsShareTheSelectorsWhichStopWithTheSystem() throws Exception {
         try (DatagramSocket sender = new DatagramSocket(0, LOOPBACK)) {
             for (int i = 0; i < 100; i++) {
                 InetSocketAddress port = echo();
@@ -302,12 +302,12 @@ final class UdpSocketTest {
             }
         }
         List<Thread> selectors = Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().startsWith(system.name() + "-ziti.udp-selector"))
+                .filter(thread -> thread.getName().startsWith(system.name() + "-ziti.event-loop-selector"))
                 .toList();
-        assertThat(selectors).hasSize(1);
+        assertThat(selectors).hasSizeBetween(1, Runtime.getRuntime().availableProcessors());
 
         system.terminate();
 
-        await().atMost(PATIENCE).until(() -> !selectors.get(0).isAlive());
+        await().atMost(PATIENCE).until(() -> selectors.stream().noneMatch(Thread::isAlive));
     }
 }

@@ -37,13 +37,14 @@ class EventLoopExecutorTest {
         Thread thread = new Thread(
                 () -> {
                     try {
+                        EventLoopExecutor.adoptCurrentThread();
                         body.run();
                         done.complete(null);
                     } catch (Throwable e) {
                         done.completeExceptionally(e);
                     }
                 },
-                "system-" + EventLoopConfigurator.SELECTOR_DISPATCHER + "-1");
+                "selector");
         thread.setUncaughtExceptionHandler((t, e) -> reported.set(e));
         thread.start();
         done.get(60, TimeUnit.SECONDS);
@@ -56,7 +57,7 @@ class EventLoopExecutorTest {
         onSelectorThread(
                 () -> executor.execute(() -> threads.add(Thread.currentThread().getName())));
 
-        assertThat(threads).singleElement().asString().contains(EventLoopConfigurator.SELECTOR_DISPATCHER);
+        assertThat(threads).containsExactly("selector");
     }
 
     @Test

@@ -1,12 +1,12 @@
 package io.zitipekko.transport.tls.listener;
 
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
-import io.zitipekko.transport.eventloop.KeepAlive;
-import io.zitipekko.transport.eventloop.PekkoHooks;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.refusal.RefusalLog;
 import io.zitipekko.transport.refusal.RefusalSink;
+import io.zitipekko.transport.tcp.AcceptedSocket;
+import io.zitipekko.transport.tcp.TcpListener;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.ServerChainChoice;
 import io.zitipekko.transport.tls.SslEngines;
@@ -19,11 +19,9 @@ import io.zitipekko.transport.tls.stage.TlsException;
 import io.zitipekko.transport.tls.stage.TlsHandshake;
 import io.zitipekko.transport.tls.stage.TlsLifecycle;
 import io.zitipekko.transport.tls.stage.TlsStage;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,8 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
-import org.apache.pekko.io.Inet.SocketOption;
-import org.apache.pekko.io.TcpSO;
+import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.KillSwitches;
@@ -40,8 +37,6 @@ import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,23 +60,23 @@ public final class SharedTlsListener {
     private final ListenerLimits limits;
     private final ConnectionQuota quota;
     private final RefusalSink refusals;
-    private final LastBytes lastBytes;
+    private final TcpListener socket;
     private final SharedKillSwitch connections = KillSwitches.shared("tls-listener");
     private final Set<Accepted> open = ConcurrentHashMap.newKeySet();
 
-    private volatile Tcp.@Nullable ServerBinding binding;
-
     private SharedTlsListener(
             ClassicActorSystemProvider system,
+            InetSocketAddress at,
             List<TlsServerProtocol> protocols,
             ListenerLimits limits,
-            RefusalSink refusals) {
+            RefusalSink refusals)
+            throws IOException {
         this.system = system;
         this.protocols = new ProtocolChoice(protocols);
         this.limits = limits;
         this.quota = new ConnectionQuota(limits);
         this.refusals = refusals;
-        this.lastBytes = new LastBytes(system.classicSystem(), limits.lastBytesTimeout());
+        this.socket = TcpListener.open(system, at, BACKLOG);
     }
 
     /**
@@ -115,50 +110,47 @@ public final class SharedTlsListener {
             List<TlsServerProtocol> protocols,
             ListenerLimits limits,
             RefusalSink refusals) {
-        PekkoHooks.check(system.classicSystem());
-        SharedTlsListener listener = new SharedTlsListener(system, protocols, limits, refusals);
-        List<SocketOption> options =
-                List.of(TcpSO.tcpNoDelay(true), KeepAlive.OPTION, TcpSO.reuseAddress(true), listener.lastBytes);
-        return Tcp.get(system)
-                .bind(host, port, BACKLOG, options, true, Optional.<Duration>empty())
-                .to(Sink.foreach(listener::accept))
-                .withAttributes(ON_EVENT_LOOP)
-                .run(system)
-                .handle((binding, failure) -> {
-                    if (failure != null) {
-                        throw new TlsException(
-                                "cannot listen on " + host + ":" + port + ": " + Explanation.of(failure), failure);
-                    }
-                    listener.binding = binding;
-                    return listener;
-                });
+        try {
+            SharedTlsListener listener =
+                    new SharedTlsListener(system, new InetSocketAddress(host, port), protocols, limits, refusals);
+            listener.socket
+                    .connections()
+                    .to(Sink.foreach(listener::accept))
+                    .withAttributes(ON_EVENT_LOOP)
+                    .run(system);
+            return CompletableFuture.completedFuture(listener);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(
+                    new TlsException("cannot listen on " + host + ":" + port + ": " + Explanation.of(e), e));
+        }
     }
 
-    private void accept(Tcp.IncomingConnection connection) {
+    private void accept(AcceptedSocket connection) {
         InetSocketAddress remote = connection.remoteAddress();
-        Socket socket = lastBytes.socketOf(remote, connection.localAddress());
         if (!quota.tryEnter(remote.getAddress())) {
             refusals.refused(remote, "connection", "too many connections or unfinished handshakes");
-            connection.handleWith(Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()), system);
+            connection.close();
             return;
         }
         Accepted accepted = new Accepted(remote, connection.localAddress());
-        TlsLifecycle lifecycle = connection
-                .flow()
+        Pair<CompletionStage<Done>, TlsLifecycle> run = connection
+                .flow(limits.lastBytesTimeout())
                 .via(connections.flow())
                 .joinMat(
                         TlsStage.server(accepted, limits.handshakeTimeout(), limits.lastBytesTimeout())
                                 .reversed()
                                 .join(Flow.completionStageFlow(accepted.handler), Keep.left()),
-                        Keep.right())
+                        Keep.both())
                 .withAttributes(ON_EVENT_LOOP)
                 .run(system);
-        accepted.follow(lifecycle, socket);
+        // The connection counts until the peer has taken the last bytes, because they are in memory until then.
+        run.first().runAfterBoth(run.second().terminated(), () -> quota.connectionEnded(remote.getAddress()));
+        accepted.follow(run.second());
     }
 
     /** The bound address, with the chosen port if 0 was requested. */
     public InetSocketAddress localAddress() {
-        return bound().localAddress();
+        return socket.address();
     }
 
     /** Number of open connections, unfinished handshakes included. */
@@ -168,20 +160,12 @@ public final class SharedTlsListener {
 
     /** Stops accepting and resets every connection. Completes when all have ended. May be called again. */
     public CompletionStage<Done> close() {
-        return bound().unbind().thenCompose(unbound -> {
+        return socket.close().thenCompose(unbound -> {
             connections.abort(new TlsException("listener was closed"));
             return CompletableFuture.allOf(
                             open.stream().map(accepted -> accepted.ended).toArray(CompletableFuture<?>[]::new))
                     .thenApply(all -> Done.getInstance());
         });
-    }
-
-    private Tcp.ServerBinding bound() {
-        Tcp.ServerBinding bound = binding;
-        if (bound == null) {
-            throw new IllegalStateException("listener is not bound");
-        }
-        return bound;
     }
 
     /** One accepted connection with the protocol that its ClientHello selected. */
@@ -213,7 +197,7 @@ public final class SharedTlsListener {
                     chosen.protocol(), chosen.alpn(), ServerChainChoice.choose(chains, hello), hello.tls13());
         }
 
-        void follow(TlsLifecycle lifecycle, @Nullable Socket socket) {
+        void follow(TlsLifecycle lifecycle) {
             open.add(this);
             lifecycle.handshake().whenComplete((handshake, failure) -> {
                 quota.handshakeEnded(remote.getAddress());
@@ -226,12 +210,7 @@ public final class SharedTlsListener {
                     handler.completeExceptionally(failure);
                 }
             });
-            lifecycle.terminated().whenComplete((holdsMuch, failure) -> {
-                if (holdsMuch && socket != null) {
-                    lastBytes.whenSent(socket, () -> quota.connectionEnded(remote.getAddress()));
-                } else {
-                    quota.connectionEnded(remote.getAddress());
-                }
+            lifecycle.terminated().thenRun(() -> {
                 open.remove(this);
                 ended.complete(Done.getInstance());
             });

@@ -12,6 +12,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
+import org.apache.pekko.Done;
 import org.apache.pekko.dispatch.MessageDispatcher;
 import org.apache.pekko.stream.SubscriptionWithCancelException;
 import org.apache.pekko.stream.stage.AbstractInHandler;
@@ -53,7 +54,7 @@ final class TlsLogic extends TimerGraphStageLogic {
 
     private final TlsStage stage;
     private final CompletableFuture<TlsHandshake> handshake;
-    private final CompletableFuture<Boolean> terminated;
+    private final CompletableFuture<Done> terminated;
     private final AsyncCallback<Optional<Throwable>> tasksDone = createAsyncCallback(this::onTasksDone);
 
     private final RecordInput input = new RecordInput();
@@ -85,7 +86,7 @@ final class TlsLogic extends TimerGraphStageLogic {
     /** Whether the plain side has ended, and the peer's time for the last bytes has begun. */
     private boolean ending;
 
-    TlsLogic(TlsStage stage, CompletableFuture<TlsHandshake> handshake, CompletableFuture<Boolean> terminated) {
+    TlsLogic(TlsStage stage, CompletableFuture<TlsHandshake> handshake, CompletableFuture<Done> terminated) {
         super(stage.shape());
         this.stage = stage;
         this.handshake = handshake;
@@ -138,7 +139,7 @@ final class TlsLogic extends TimerGraphStageLogic {
         if (e != null) {
             var unused = computed.thenRun(() -> release(e));
         }
-        terminated.complete(written > LITTLE);
+        terminated.complete(Done.done());
     }
 
     private static void release(SSLEngine e) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import org.apache.pekko.Done;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.BidiShape;
@@ -120,7 +121,7 @@ public final class TlsStage
     @Override
     public Pair<GraphStageLogic, TlsLifecycle> createLogicAndMaterializedValuePair(Attributes attributes) {
         CompletableFuture<TlsHandshake> handshake = new CompletableFuture<>();
-        CompletableFuture<Boolean> terminated = new CompletableFuture<>();
+        CompletableFuture<Done> terminated = new CompletableFuture<>();
         return Pair.create(new TlsLogic(this, handshake, terminated), new TlsLifecycle(handshake, terminated));
     }
 }

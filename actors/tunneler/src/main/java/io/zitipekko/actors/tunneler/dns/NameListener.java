@@ -4,12 +4,13 @@ import io.zitipekko.actors.tunneler.dns.NameServer.Transport;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.dial.Datagram;
 import io.zitipekko.transport.dial.UdpSocket;
+import io.zitipekko.transport.tcp.AcceptedSocket;
+import io.zitipekko.transport.tcp.TcpListener;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -21,8 +22,6 @@ import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
 
 /** The UDP and TCP sockets of a {@link NameServer}. They answer only {@link Neighbors}. */
@@ -102,21 +101,24 @@ public final class NameListener {
     }
 
     private CompletionStage<Void> openTcp(InetSocketAddress address) {
-        return Tcp.get(system)
-                .bind(address.getAddress().getHostAddress(), address.getPort(), 128, List.of(), true, Optional.empty())
-                .via(stop.flow())
-                .to(Sink.foreach(this::accept))
-                .run(system)
-                .thenAccept(bound -> await(bound.whenUnbound()));
+        try {
+            TcpListener socket = TcpListener.open(system, address, 128);
+            await(socket.closed());
+            socket.connections().via(stop.flow()).to(Sink.foreach(this::accept)).run(system);
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
-    private void accept(Tcp.IncomingConnection client) {
+    private void accept(AcceptedSocket client) {
         if (neighbors.include(client.remoteAddress().getAddress()) && connections.tryAcquire()) {
-            var unused = client.handleWith(
-                            connection(server).via(stop.flow()).watchTermination((nothing, ended) -> ended), system)
-                    .whenComplete((done, failure) -> connections.release());
+            var unused = client.flow(IDLE)
+                    .join(connection(server).via(stop.flow()))
+                    .run(system)
+                    .thenRun(connections::release);
         } else {
-            client.handleWith(Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()), system);
+            client.close();
         }
     }
 

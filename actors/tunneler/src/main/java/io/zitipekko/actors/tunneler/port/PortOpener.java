@@ -6,23 +6,20 @@ import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.dial.LocalInterface;
-import io.zitipekko.transport.eventloop.KeepAlive;
+import io.zitipekko.transport.tcp.TcpListener;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Tcp;
 
 /** Opens the TCP or UDP port of a service, and gives each client a circuit. */
 public final class PortOpener {
@@ -80,14 +77,13 @@ public final class PortOpener {
     private static CompletionStage<OpenPort> connections(
             ClassicActorSystemProvider system, String service, Dials dials, InetSocketAddress at) {
         Materializer streams = SystemMaterializer.get(system).materializer();
-        return Tcp.get(system.classicSystem())
-                .bind(
-                        at.getAddress().getHostAddress(),
-                        at.getPort(),
-                        BACKLOG,
-                        List.of(KeepAlive.OPTION),
-                        true,
-                        Optional.empty())
+        TcpListener socket;
+        try {
+            socket = TcpListener.open(system, at, BACKLOG);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        socket.connections()
                 .to(Sink.foreach(connection -> {
                     Client client = new Client(Protocol.TCP, connection.remoteAddress(), connection.localAddress());
                     connection
@@ -96,10 +92,8 @@ public final class PortOpener {
                             .withAttributes(Circuit.EVENT_LOOP)
                             .run(streams);
                 }))
-                .run(streams)
-                .thenApply(binding -> new OpenPort(
-                        binding.localAddress(),
-                        () -> binding.unbind().thenApply(unbound -> Done.getInstance()),
-                        binding.whenUnbound()));
+                .withAttributes(Circuit.EVENT_LOOP)
+                .run(streams);
+        return CompletableFuture.completedFuture(new OpenPort(socket.address(), socket::close, socket.closed()));
     }
 }

@@ -2,11 +2,13 @@ package io.zitipekko.actors.tunneler.socks;
 
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Circuit;
-import io.zitipekko.transport.eventloop.KeepAlive;
 import io.zitipekko.transport.refusal.RefusalLimiter;
+import io.zitipekko.transport.tcp.AcceptedSocket;
+import io.zitipekko.transport.tcp.TcpListener;
 import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,7 +17,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Tcp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,19 +64,23 @@ public final class LocalProxy {
     }
 
     CompletionStage<Listening> listen(int port) {
-        return Tcp.get(system.classicSystem())
-                .bind(HOST, port, BACKLOG, List.of(KeepAlive.OPTION), true, Optional.empty())
+        TcpListener socket;
+        try {
+            socket = TcpListener.open(system, new InetSocketAddress(HOST, port), BACKLOG);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        socket.connections()
                 .mapAsyncUnordered(MAX_HANDSHAKES, client -> isTrusted(client)
                         .thenCompose(trusted -> serve(client, new Admission(trusted, password))))
                 .to(Sink.ignore())
-                .run(system)
-                .thenApply(binding -> {
-                    String address = HOST + ":" + binding.localAddress().getPort();
-                    return new Listening(address, "http://" + address + new Admission(false, password).pacPath());
-                });
+                .run(system);
+        String address = HOST + ":" + socket.address().getPort();
+        return CompletableFuture.completedFuture(
+                new Listening(address, "http://" + address + new Admission(false, password).pacPath()));
     }
 
-    private CompletionStage<Boolean> isTrusted(Tcp.IncomingConnection client) {
+    private CompletionStage<Boolean> isTrusted(AcceptedSocket client) {
         if (password.isPresent()) {
             return CompletableFuture.completedFuture(false);
         }
@@ -88,7 +93,7 @@ public final class LocalProxy {
                 });
     }
 
-    private CompletionStage<Done> serve(Tcp.IncomingConnection client, Admission admission) {
+    private CompletionStage<Done> serve(AcceptedSocket client, Admission admission) {
         int port = client.localAddress().getPort();
         ProxyStage stage = new ProxyStage(
                 dials,

@@ -1,26 +1,23 @@
 package io.zitipekko.actors.tunneler.tproxy;
 
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
-import io.zitipekko.transport.eventloop.KeepAlive;
 import io.zitipekko.transport.linux.Descriptors;
 import io.zitipekko.transport.linux.LibC;
+import io.zitipekko.transport.tcp.TcpListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
-import org.apache.pekko.io.Inet;
-import org.apache.pekko.io.TcpSO;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.BoundedSourceQueue;
 import org.apache.pekko.stream.KillSwitches;
@@ -28,7 +25,6 @@ import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.Tcp;
 
 /** One TCP and one UDP listener for each family, to which TPROXY rules divert traffic. If one ends, all do. */
 public final class TransparentListeners {
@@ -42,13 +38,14 @@ public final class TransparentListeners {
 
     private final SharedKillSwitch stop = KillSwitches.shared("tproxy");
     private final CompletableFuture<Done> ended = new CompletableFuture<>();
+    private final List<TcpListener> tcp = new ArrayList<>();
     private final List<TransparentUdp> udp = new ArrayList<>();
     private final Map<IpFamily, Ports> ports = new EnumMap<>(IpFamily.class);
 
     private TransparentListeners() {}
 
     /**
-     * Takes over the sockets, and blocks until they listen on the loopback addresses.
+     * Takes over the sockets, and listens on the loopback addresses.
      *
      * @param port 0 for any
      */
@@ -72,43 +69,37 @@ public final class TransparentListeners {
                 .withAttributes(eventLoop)
                 .run(system);
         Source<InterceptedConnection, NotUsed> connections = Source.empty();
-        List<CompletableFuture<?>> bound = new ArrayList<>();
         for (TransparentSockets sockets : families) {
             TransparentUdp receiver = new TransparentUdp(sockets, port);
             udp.add(receiver);
             receiver.start(datagrams);
-            CompletableFuture<InetSocketAddress> address = new CompletableFuture<>();
-            connections = connections.merge(watched(accept(system, sockets, port, address)));
-            bound.add(
-                    address.thenAccept(tcp -> listening(sockets.family(), new Ports(tcp.getPort(), receiver.port()))));
+            TcpListener socket = listen(system, sockets, port);
+            tcp.add(socket);
+            // The local address of a diverted connection is its original destination.
+            connections = connections.merge(watched(socket.connections()
+                    .map(accepted -> new InterceptedConnection(
+                            accepted.remoteAddress(), accepted.localAddress(), accepted.flow()))));
+            listening(sockets.family(), new Ports(socket.address().getPort(), receiver.port()));
         }
         connections.to(sinks.connections()).withAttributes(eventLoop).run(system);
         var unused = ended.whenComplete((done, failure) -> close());
-        bound.forEach(CompletableFuture::join);
     }
 
     private synchronized void listening(IpFamily family, Ports at) {
         ports.put(family, at);
     }
 
-    private static Source<InterceptedConnection, ?> accept(
-            ClassicActorSystemProvider system,
-            TransparentSockets sockets,
-            int port,
-            CompletableFuture<InetSocketAddress> address) {
-        List<Inet.SocketOption> options = List.of(new Adopt(sockets.tcp()), TcpSO.tcpNoDelay(true), KeepAlive.OPTION);
-        return Tcp.get(system.classicSystem())
-                .bind(sockets.family().loopback, port, BACKLOG, options, true, Optional.empty())
-                .mapMaterializedValue(binding -> binding.whenComplete((bound, failure) -> {
-                    if (failure == null) {
-                        address.complete(bound.localAddress());
-                    } else {
-                        address.completeExceptionally(failure);
-                    }
-                }))
-                // The local address of a diverted connection is its original destination.
-                .map(accepted ->
-                        new InterceptedConnection(accepted.remoteAddress(), accepted.localAddress(), accepted.flow()));
+    /** Puts our socket in the place of one that the JDK has opened. */
+    private static TcpListener listen(ClassicActorSystemProvider system, TransparentSockets sockets, int port) {
+        try {
+            ServerSocketChannel channel = ServerSocketChannel.open();
+            LibC.dup3(sockets.tcp(), Descriptors.of(channel), LibC.CLOEXEC);
+            return TcpListener.open(system, channel, new InetSocketAddress(sockets.family().loopback, port), BACKLOG);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            LibC.close(sockets.tcp());
+        }
     }
 
     private <T, M> Source<T, M> watched(Source<T, M> source) {
@@ -141,26 +132,7 @@ public final class TransparentListeners {
     /** Accepted connections stay open. */
     public void close() {
         stop.shutdown();
+        tcp.forEach(TcpListener::close);
         udp.forEach(TransparentUdp::stop);
-    }
-
-    /** Puts our socket in the place of the one that Pekko has opened. */
-    private static final class Adopt extends Inet.AbstractSocketOption {
-        private final int socket;
-
-        Adopt(int socket) {
-            this.socket = socket;
-        }
-
-        @Override
-        public void beforeServerSocketBind(ServerSocket opened) {
-            try {
-                LibC.dup3(socket, Descriptors.of(opened.getChannel()), LibC.CLOEXEC);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            } finally {
-                LibC.close(socket);
-            }
-        }
     }
 }

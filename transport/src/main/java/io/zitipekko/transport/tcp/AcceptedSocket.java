@@ -1,0 +1,68 @@
+package io.zitipekko.transport.tcp;
+
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.Done;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/** A connection of a {@link TcpListener}. It is closed unless a stream takes it within ten seconds. Thread-safe. */
+public final class AcceptedSocket {
+    private static final Duration UNTIL_TAKEN = Duration.ofSeconds(10);
+
+    private final InetSocketAddress remote;
+    private final InetSocketAddress local;
+    private final AtomicReference<@Nullable TcpSocket> untaken;
+
+    AcceptedSocket(ActorSystem system, TcpSocket socket) {
+        this.remote = socket.remote();
+        this.local = socket.local();
+        this.untaken = new AtomicReference<>(socket);
+        // A stream that ends drops the elements between its stages.
+        system.scheduler().scheduleOnce(UNTIL_TAKEN, this::close, system.dispatcher());
+    }
+
+    public InetSocketAddress remoteAddress() {
+        return remote;
+    }
+
+    public InetSocketAddress localAddress() {
+        return local;
+    }
+
+    /** The connection as a {@link SocketStage}. Materialize it once. */
+    public Flow<ByteString, ByteString, NotUsed> flow() {
+        return Flow.fromGraph(new SocketStage(this::take, Optional.empty()))
+                .mapMaterializedValue(life -> NotUsed.notUsed());
+    }
+
+    /** The same, but a peer that does not take the last bytes in time is reset. The value completes when the socket is closed. */
+    public Flow<ByteString, ByteString, CompletionStage<Done>> flow(Duration lastBytesTimeout) {
+        return Flow.fromGraph(new SocketStage(this::take, Optional.of(lastBytesTimeout)))
+                .mapMaterializedValue(SocketStage.Lifecycle::closed);
+    }
+
+    /** Refuses the connection. Does nothing once a stream has it. */
+    public void close() {
+        TcpSocket socket = untaken.getAndSet(null);
+        if (socket != null) {
+            socket.close();
+        }
+    }
+
+    private CompletableFuture<TcpSocket> take() {
+        TcpSocket socket = untaken.getAndSet(null);
+        return socket == null
+                ? CompletableFuture.failedFuture(
+                        new SocketException("the connection was closed before a stream took it"))
+                : CompletableFuture.completedFuture(socket);
+    }
+}

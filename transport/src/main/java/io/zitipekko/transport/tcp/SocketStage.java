@@ -1,0 +1,269 @@
+package io.zitipekko.transport.tcp;
+
+import io.zitipekko.transport.eventloop.DirectBuffers;
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.channels.SelectionKey;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.Attributes;
+import org.apache.pekko.stream.FlowShape;
+import org.apache.pekko.stream.Inlet;
+import org.apache.pekko.stream.Outlet;
+import org.apache.pekko.stream.SubscriptionWithCancelException;
+import org.apache.pekko.stream.stage.AbstractGraphStageWithMaterializedValue;
+import org.apache.pekko.stream.stage.AbstractInHandler;
+import org.apache.pekko.stream.stage.AbstractOutHandler;
+import org.apache.pekko.stream.stage.AsyncCallback;
+import org.apache.pekko.stream.stage.GraphStageLogic;
+import org.apache.pekko.stream.stage.TimerGraphStageLogic;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A TCP connection. The stage reads and writes the socket itself, so on the event loop a message costs one selection, one
+ * read and one write.
+ *
+ * <pre>
+ *   in  ~~&gt; up to 128 KiB wait ~~&gt; socket
+ *   out &lt;~~ one read per demand &lt;~~ socket
+ * </pre>
+ *
+ * <p><b>Emits when</b> there is demand and bytes have arrived, up to 128 KiB
+ *
+ * <p><b>Back-pressures when</b> 128 KiB wait for room in the kernel
+ *
+ * <p><b>Completes when</b> the peer ends its direction. The end of the inlet ends ours, after the last byte
+ *
+ * <p><b>Fails when</b> the connection does, after the bytes that have arrived. A failure of either port resets it
+ *
+ * <p><b>Cancels when</b> a write fails. After its own outlet is cancelled, it discards what arrives
+ */
+public final class SocketStage
+        extends AbstractGraphStageWithMaterializedValue<FlowShape<ByteString, ByteString>, SocketStage.Lifecycle> {
+    /** @param closed completes in every case */
+    public record Lifecycle(CompletionStage<TcpSocket> connected, CompletionStage<Done> closed) {}
+
+    private final Inlet<ByteString> in = Inlet.create("SocketStage.in");
+    private final Outlet<ByteString> out = Outlet.create("SocketStage.out");
+    private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
+    private final Supplier<CompletableFuture<TcpSocket>> opening;
+    private final Optional<Duration> lastBytesTimeout;
+
+    /**
+     * @param opening called when the stream starts. The stage cancels the future if it ends before
+     * @param lastBytesTimeout time that the peer has for the waiting bytes, once both ports are closed
+     */
+    public SocketStage(Supplier<CompletableFuture<TcpSocket>> opening, Optional<Duration> lastBytesTimeout) {
+        this.opening = opening;
+        this.lastBytesTimeout = lastBytesTimeout;
+    }
+
+    @Override
+    public FlowShape<ByteString, ByteString> shape() {
+        return shape;
+    }
+
+    @Override
+    public Pair<GraphStageLogic, Lifecycle> createLogicAndMaterializedValuePair(Attributes attributes) {
+        Logic logic = new Logic();
+        return Pair.create(logic, new Lifecycle(logic.connected, logic.closed));
+    }
+
+    private final class Logic extends TimerGraphStageLogic {
+        final CompletableFuture<TcpSocket> connected = new CompletableFuture<>();
+        final CompletableFuture<Done> closed = new CompletableFuture<>();
+        private final AsyncCallback<Integer> ready = createAsyncCallback(this::onReady);
+
+        private @Nullable CompletableFuture<TcpSocket> opened;
+        private @Nullable TcpSocket socket;
+        private ByteString unsent = ByteString.emptyByteString();
+        /** Whether {@link #onReady} is going to write. */
+        private boolean writeDue;
+
+        private boolean inputEnded;
+        private boolean outputEnded;
+        /** Bytes that arrived before it can still be read. */
+        private @Nullable IOException writeFailure;
+
+        Logic() {
+            super(shape);
+            setHandler(in, new AbstractInHandler() {
+                @Override
+                public void onPush() {
+                    unsent = unsent.concat(grab(in));
+                    if (!writeDue) {
+                        // After the stream's other events, so that elements in a row share a write.
+                        writeDue = true;
+                        ready.invoke(SelectionKey.OP_WRITE);
+                    }
+                    advance();
+                }
+
+                @Override
+                public void onUpstreamFinish() {
+                    advance();
+                }
+
+                @Override
+                public void onUpstreamFailure(Throwable cause) {
+                    abort(cause);
+                }
+            });
+            setHandler(out, new AbstractOutHandler() {
+                @Override
+                public void onPull() {
+                    awaitBytes();
+                }
+
+                @Override
+                public void onDownstreamFinish(Throwable cause) {
+                    if (cause instanceof SubscriptionWithCancelException.NonFailureCancellation) {
+                        awaitBytes();
+                        advance();
+                    } else {
+                        abort(cause);
+                    }
+                }
+            });
+        }
+
+        @Override
+        public void preStart() {
+            setKeepGoing(true);
+            CompletableFuture<TcpSocket> started = opening.get();
+            opened = started;
+            AsyncCallback<Runnable> inStage = createAsyncCallback(Runnable::run);
+            var unused = started.whenComplete(
+                    (open, failure) -> inStage.invoke(failure == null ? () -> onOpen(open) : () -> abort(failure)));
+        }
+
+        private void onOpen(TcpSocket open) {
+            socket = open;
+            open.watch.tell(ready::invoke);
+            connected.complete(open);
+            awaitBytes();
+            advance();
+        }
+
+        /** Each read waits for the selector. So a busy socket cannot starve the others, and no read finds nothing. */
+        private void awaitBytes() {
+            if (socket != null && !inputEnded && (isAvailable(out) || isClosed(out))) {
+                socket.watch.await(SelectionKey.OP_READ);
+            }
+        }
+
+        private void onReady(int operations) {
+            TcpSocket open = socket;
+            if (open == null) {
+                return;
+            }
+            if ((operations & SelectionKey.OP_WRITE) != 0) {
+                write(open);
+            }
+            if ((operations & SelectionKey.OP_READ) != 0 && !inputEnded && (isAvailable(out) || isClosed(out))) {
+                try {
+                    read(open);
+                } catch (IOException e) {
+                    abort(e);
+                    return;
+                }
+            }
+            advance();
+        }
+
+        private void write(TcpSocket open) {
+            try {
+                unsent = unsent.isEmpty() ? unsent : open.write(unsent);
+                writeDue = unsent.nonEmpty();
+                if (writeDue) {
+                    open.watch.await(SelectionKey.OP_WRITE);
+                }
+            } catch (IOException e) {
+                onWriteFailure(e);
+            }
+        }
+
+        private void onWriteFailure(IOException failure) {
+            writeFailure = failure;
+            unsent = ByteString.emptyByteString();
+            outputEnded = true;
+            cancel(in, failure);
+        }
+
+        private void read(TcpSocket open) throws IOException {
+            ByteString bytes = open.read();
+            if (bytes == null) {
+                // The kernel reports a reset only once.
+                if (writeFailure != null) {
+                    throw writeFailure;
+                }
+                inputEnded = true;
+                complete(out);
+            } else if (bytes.isEmpty() || isClosed(out)) {
+                awaitBytes();
+            } else {
+                push(out, bytes);
+            }
+        }
+
+        private void advance() {
+            if (socket == null) {
+                return;
+            }
+            if (!isClosed(in)) {
+                if (unsent.size() < DirectBuffers.SIZE && !hasBeenPulled(in)) {
+                    pull(in);
+                }
+            } else if (!isClosed(out)) {
+                considerEndOfOutput(socket);
+            } else if (unsent.isEmpty()) {
+                socket.close();
+                completeStage();
+            } else if (lastBytesTimeout.isPresent() && !isTimerActive(this)) {
+                scheduleOnce(this, lastBytesTimeout.get());
+            }
+        }
+
+        private void considerEndOfOutput(TcpSocket open) {
+            if (unsent.isEmpty() && !outputEnded) {
+                outputEnded = true;
+                try {
+                    open.endOutput();
+                } catch (IOException e) {
+                    onWriteFailure(e);
+                }
+            }
+        }
+
+        @Override
+        public void onTimer(Object key) {
+            failStage(new SocketException("the peer stopped reading while the connection was closing"));
+        }
+
+        private void abort(Throwable cause) {
+            if (socket != null) {
+                // The last element may tell the peer why.
+                write(socket);
+            }
+            connected.completeExceptionally(cause);
+            failStage(cause);
+        }
+
+        @Override
+        public void postStop() {
+            if (opened != null && !opened.cancel(false)) {
+                var unused = opened.thenAccept(TcpSocket::reset);
+            }
+            if (!connected.isDone()) {
+                connected.completeExceptionally(new SocketException("the stream ended before it was connected"));
+            }
+            closed.complete(Done.done());
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.zitipekko.transport.tcp;
+
+import io.zitipekko.transport.eventloop.DirectBuffers;
+import io.zitipekko.transport.eventloop.Selectors;
+import io.zitipekko.transport.eventloop.Watch;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketOption;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Map;
+import jdk.net.ExtendedSocketOptions;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A connected socket that never blocks. A {@link SocketStage} takes it over. */
+public final class TcpSocket {
+    private static final Logger LOG = LoggerFactory.getLogger(TcpSocket.class);
+
+    /**
+     * A peer whose machine has vanished is gone after two and a half minutes. Linux alone would begin to ask after two
+     * hours. The probes also keep a connection alive in firewalls and load balancers, which forget silent ones.
+     */
+    private static final Map<SocketOption<Integer>, Integer> KEEPALIVE = Map.of(
+            ExtendedSocketOptions.TCP_KEEPIDLE, 15,
+            ExtendedSocketOptions.TCP_KEEPINTERVAL, 15,
+            ExtendedSocketOptions.TCP_KEEPCOUNT, 9);
+
+    final Watch watch;
+    private final SocketChannel channel;
+    private final InetSocketAddress remote;
+    private final InetSocketAddress local;
+
+    /** @param watch of this channel, from {@link Selectors} */
+    public TcpSocket(SocketChannel channel, Watch watch) throws IOException {
+        this.channel = channel;
+        this.watch = watch;
+        this.remote = (InetSocketAddress) channel.getRemoteAddress();
+        this.local = (InetSocketAddress) channel.getLocalAddress();
+        channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+        for (Map.Entry<SocketOption<Integer>, Integer> time : KEEPALIVE.entrySet()) {
+            // Some operating systems have only their own times.
+            if (channel.supportedOptions().contains(time.getKey())) {
+                channel.setOption(time.getKey(), time.getValue());
+            }
+        }
+    }
+
+    public InetSocketAddress remote() {
+        return remote;
+    }
+
+    public InetSocketAddress local() {
+        return local;
+    }
+
+    /** What has arrived, which may be nothing. Null at the end of the stream. */
+    @Nullable
+    ByteString read() throws IOException {
+        ByteBuffer buffer = DirectBuffers.take();
+        try {
+            return channel.read(buffer) < 0 ? null : ByteString.fromByteBuffer(buffer.flip());
+        } finally {
+            DirectBuffers.giveBack(buffer);
+        }
+    }
+
+    /** Returns what the kernel has no room for. */
+    ByteString write(ByteString bytes) throws IOException {
+        ByteBuffer buffer = DirectBuffers.take();
+        try {
+            ByteString left = bytes;
+            do {
+                left.copyToBuffer(buffer.clear());
+                left = left.drop(channel.write(buffer.flip()));
+            } while (left.nonEmpty() && !buffer.hasRemaining());
+            return left;
+        } finally {
+            DirectBuffers.giveBack(buffer);
+        }
+    }
+
+    void endOutput() throws IOException {
+        channel.shutdownOutput();
+    }
+
+    /** The kernel still delivers what was written. */
+    public void close() {
+        watch.close();
+    }
+
+    /** Drops what is not sent yet, and shows the peer that the connection has failed. Does nothing after {@link #close}. */
+    void reset() {
+        if (!channel.isOpen()) {
+            return;
+        }
+        try {
+            channel.setOption(StandardSocketOptions.SO_LINGER, 0);
+        } catch (IOException e) {
+            LOG.debug("the connection to {} cannot be reset: {}", remote, e.toString());
+        }
+        close();
+    }
+}
