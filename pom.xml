@@ -80,6 +80,7 @@
     <okio.version>3.18.1</okio.version>
     <micrometer.version>1.15.12</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
+    <asm.version>9.9.1</asm.version>
     <jmh.version>1.37</jmh.version>
     <xchart.version>3.8.8</xchart.version>
     <junit.version>5.14.1</junit.version>
@@ -249,6 +250,9 @@
           <!-- Of a signed library the JVM keeps no class in its archive, and checks thousands of digests at each start of each process. Maven has
                checked what it got. Of a JCA provider only Oracle's own JDK wants the signature; it uses its own ciphers then. -->
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
+          <dependencies>
+            <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
+          </dependencies>
           <executions>
             <execution>
               <id>libraries-without-signatures</id>
@@ -271,6 +275,21 @@
                   <without-signature library="bcpkix-jdk18on-${bouncycastle.version}"/>
                   <without-signature library="bcutil-jdk18on-${bouncycastle.version}"/>
                   <without-signature library="AmazonCorrettoCryptoProvider-${corretto.crypto.version}-${corretto.crypto.platform}"/>
+                </target>
+              </configuration>
+            </execution>
+            <execution>
+              <!-- Nor does it keep picocli's classes, which are compiled for Java 5. -->
+              <id>picocli-for-the-archive</id>
+              <phase>package</phase>
+              <goals><goal>run</goal></goals>
+              <configuration>
+                <target>
+                  <java sourcefile="${maven.multiModuleProjectDirectory}/packaging/NewerBytecode.java" jvm="${java.home}/bin/java" fork="true" failonerror="true">
+                    <classpath refid="maven.plugin.classpath"/>
+                    <arg file="${info.picocli:picocli:jar}"/>
+                    <arg file="${project.build.directory}/dist/lib/picocli-${picocli.version}.jar"/>
+                  </java>
                 </target>
               </configuration>
             </execution>
