@@ -7,6 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Adds {@link Subcommands} to a command. Reading all of them takes seconds, because picocli looks at every field of every class. */
@@ -41,10 +42,8 @@ final class CommandTree {
             }
         }
         for (Entry entry : entries) {
-            // A subcommand may also follow options. A transformer may change what the help says.
-            if (words == null
-                    || words.stream().anyMatch(entry::isCalled)
-                    || entry.command().modelTransformer().getEnclosingClass() != CommandLine.class) {
+            // A subcommand may also follow options.
+            if (words == null || words.stream().anyMatch(entry::isCalled)) {
                 add(parent, entry, words);
             } else {
                 parent.addSubcommand(entry.name(), outline(entry));
@@ -66,7 +65,17 @@ final class CommandTree {
         outline.usageMessage()
                 .description(entry.command().description())
                 .hidden(entry.command().hidden());
-        return outline;
+        Class<? extends IModelTransformer> transformer = entry.command().modelTransformer();
+        // A transformer may change what the help says. Picocli's own stands for none.
+        return transformer.getEnclosingClass() == CommandLine.class ? outline : transformed(outline, transformer);
+    }
+
+    private static CommandSpec transformed(CommandSpec outline, Class<? extends IModelTransformer> transformer) {
+        try {
+            return CommandLine.defaultFactory().create(transformer).transform(outline);
+        } catch (Exception e) {
+            throw new IllegalStateException("cannot apply " + transformer.getName(), e);
+        }
     }
 
     private static Collection<Entry> entries(Class<?> type) {

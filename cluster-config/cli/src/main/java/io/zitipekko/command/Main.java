@@ -33,6 +33,7 @@ import io.zitipekko.command.tunnel.TunnelCommand;
 import io.zitipekko.command.up.UpCommand;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.tls.engine.EngineSignatures;
 import io.zitipekko.version.ProductVersion;
 import java.security.Security;
 import java.util.Arrays;
@@ -48,7 +49,6 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         // Gives every command the option --help.
         scope = CommandLine.ScopeType.INHERIT,
-        versionProvider = Main.Version.class,
         synopsisSubcommandLabel = "COMMAND")
 @Subcommands({
     QuickstartCommand.class,
@@ -114,18 +114,16 @@ public final class Main {
         if (System.getProperty(SERVER_EXTENSIONS) == null) {
             System.setProperty(SERVER_EXTENSIONS, "server_name");
         }
-        // A server that was made anew has another address at once, and its old one may belong to a stranger by then.
-        if (Security.getProperty(NAMES_REMEMBERED) == null) {
-            Security.setProperty(NAMES_REMEMBERED, "1");
-            Security.setProperty("networkaddress.cache.negative.ttl", "1");
-        }
+        // Picocli would look for Groovy, and load the classes of types that no option has.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
         List<String> command = Shortcuts.usual(args);
         if (Set.of("quickstart", "exec").contains(command.get(0))) {
             QuickstartCommand.quietenNodes();
         }
         boolean node = Set.of("controller", "router").contains(command.get(0));
         if ((node && command.get(1).equals("run") || command.get(0).equals("tunnel")) && isVerbose(args)) {
-            System.setProperty(QuickstartCommand.LOG_LEVEL, "DEBUG");
+            System.setProperty(ProcessLog.LEVEL, "DEBUG");
         }
         ProcessLog.start();
         if (node) {
@@ -170,6 +168,32 @@ public final class Main {
         return configured(CommandTree.of(Main.class, List.of(args)));
     }
 
+    /** Not by inheritance: picocli would ask for the version at once, which searches the jars. */
+    private static void addVersion(CommandLine command) {
+        command.getCommandSpec().versionProvider(new Version());
+        command.getSubcommands().values().forEach(Main::addVersion);
+    }
+
+    /** What the help does not need. */
+    private static void prepareProcess(List<CommandLine> commands) {
+        // A server that was made anew has another address at once, and its old one may belong to a stranger by then.
+        if (Security.getProperty(NAMES_REMEMBERED) == null) {
+            Security.setProperty(NAMES_REMEMBERED, "1");
+            Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        }
+        commands.forEach(LogOptions::apply);
+        try {
+            if (commands.stream().anyMatch(LogOptions::keepsRunning)) {
+                NativeCryptography.install();
+            } else if (NativeCryptography.isWanted()) {
+                // Commands that carry traffic or generate RSA keys install Amazon's provider themselves.
+                EngineSignatures.install();
+            }
+        } catch (IllegalArgumentException e) {
+            throw new CommandLine.ParameterException(commands.get(0), e.getMessage(), e);
+        }
+    }
+
     private static CommandLine configured(CommandLine tree) {
         CommandLine line = tree
                 // '@r1' selects an entity in a policy. Picocli must not read arguments from a file 'r1' instead.
@@ -180,6 +204,7 @@ public final class Main {
                     LogOptions.apply(e.getCommandLine());
                     return new WrongArguments().handleParseException(e, args);
                 });
+        addVersion(line);
         OptionAliases.addTo(line);
         line.getSubcommands().values().stream()
                 .distinct()
@@ -187,12 +212,11 @@ public final class Main {
                 .forEach(SessionOptions::addTo);
         CommandGroups.addTo(line);
         line.setExecutionStrategy(parsed -> {
-            parsed.asCommandLineList().forEach(LogOptions::apply);
-            try {
-                NativeCryptography.install();
-            } catch (IllegalArgumentException e) {
-                throw new CommandLine.ParameterException(line, e.getMessage(), e);
+            Integer helped = CommandLine.executeHelpRequest(parsed);
+            if (helped != null) {
+                return helped;
             }
+            prepareProcess(parsed.asCommandLineList());
             return SessionOptions.during(parsed, () -> new CommandLine.RunLast().execute(parsed));
         });
         line.setExecutionExceptionHandler((e, command, parsed) -> {

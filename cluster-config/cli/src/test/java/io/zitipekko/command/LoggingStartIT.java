@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.command.logging.ProcessLog;
+import io.zitipekko.node.logging.LogLevel;
+import io.zitipekko.node.logging.LogLevelSwitch;
+import io.zitipekko.transport.logging.LogField;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +17,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A command writes only its own errors to standard error, whichever of its threads logs first. */
@@ -75,6 +80,31 @@ final class LoggingStartIT {
         assertThat(entries).last().asString().startsWith("error " + config + ": ");
     }
 
+    @Test
+    void aShortCommandsFirstLineStartsTheUsualLog(@TempDir Path folder) throws Exception {
+        Path errors = folder.resolve("errors");
+        ProcessBuilder builder = new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElseThrow(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LateLines.class.getName())
+                .redirectError(errors.toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("ZITI_PEKKO_"));
+        Process process = builder.start();
+
+        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(Files.readAllLines(errors))
+                .map(line -> line.replaceFirst("^\\d\\S+ ", ""))
+                .filteredOn(line -> !line.startsWith("\t\tat "))
+                .containsExactly(
+                        "WARN  io.zitipekko.early 1 of {}",
+                        "\tjava.lang.IllegalStateException: why",
+                        "INFO  io.zitipekko.early with a field serviceName=web",
+                        "INFO  i.z.n.l.LogLevelSwitch log level set to debug",
+                        "DEBUG io.zitipekko.early now wanted");
+    }
+
     private static String levelAfter(String command, Path folder) throws Exception {
         Path said = folder.resolve(command);
         ProcessBuilder builder = new ProcessBuilder(
@@ -101,6 +131,23 @@ final class LoggingStartIT {
         public static void main(String[] args) {
             Main.main(new String[] {args[0], "--help"});
             System.out.println(LoggerFactory.getLogger("io.zitipekko.node").isInfoEnabled() ? "INFO" : "WARN");
+        }
+    }
+
+    /** Runs in a separate process, and logs through a logger from before Logback's start. */
+    static final class LateLines {
+        private LateLines() {}
+
+        public static void main(String[] args) {
+            ProcessLog.start();
+            Logger early = LoggerFactory.getLogger("io.zitipekko.early");
+            early.debug("not wanted");
+            // It takes effect only if Logback has not read the tests' file yet.
+            System.setProperty("logback.configurationFile", "logback.xml");
+            early.warn("{} of {}", 1, "{}", new IllegalStateException("why"));
+            early.atInfo().addKeyValue(LogField.SERVICE.nameKey(), "web").log("with a field");
+            LogLevelSwitch.set(LogLevel.DEBUG);
+            early.debug("now wanted");
         }
     }
 

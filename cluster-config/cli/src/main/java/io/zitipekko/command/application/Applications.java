@@ -11,6 +11,7 @@ import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.address.ControllerUrl;
+import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.tls.SslContexts;
@@ -65,6 +66,7 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
     }
 
     public static ActorSystem<Void> newSystem() {
+        NativeCryptography.install();
         return TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));
     }
 

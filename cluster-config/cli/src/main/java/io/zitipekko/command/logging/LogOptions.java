@@ -54,6 +54,12 @@ public final class LogOptions {
         }
     }
 
+    /** Whether the command has these options. */
+    public static boolean keepsRunning(CommandLine command) {
+        return command.getCommandSpec().mixins().values().stream()
+                .anyMatch(mixin -> mixin.userObject() instanceof LogOptions);
+    }
+
     LogFormat format(@Nullable String variable, Consumer<String> warn) {
         return named(FLAG, formatter, warn)
                 .or(() -> named(ProcessLog.FORMAT, variable, warn))

@@ -6,7 +6,10 @@ import ch.qos.logback.classic.LoggerContext;
 import io.zitipekko.config.LogFormat;
 import io.zitipekko.node.logging.LogLevelSwitch;
 import java.io.PrintStream;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
 /** The log of this process, as {@code logback.xml} sets it up. Under a user's own Logback file, the format is that file's. */
@@ -14,13 +17,40 @@ public final class ProcessLog {
     /** Environment variable with the format. */
     public static final String FORMAT = "ZITI_PEKKO_LOG_FORMAT";
 
+    /** Environment variable or system property with the level of our own lines. */
+    public static final String LEVEL = "ZITI_PEKKO_LOG";
+
+    private static final String PROVIDER = "slf4j.provider";
+
     private ProcessLog() {}
 
     /** Call it before any other thread starts: SLF4J prints a warning if one logs during the setup. */
     public static void start() {
-        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logback) {
-            LogLevelSwitch.connect(level -> setLevel(logback, Level.convertAnSLF4JLevel(level)));
+        if (mayStartLater()) {
+            System.setProperty(PROVIDER, DeferredLogback.class.getName());
+            // SLF4J would announce the provider.
+            System.setProperty("slf4j.internal.verbosity", "WARN");
         }
+        var unused = LoggerFactory.getILoggerFactory();
+        LogLevelSwitch.connect(
+                level -> logback().ifPresent(logback -> setLevel(logback, Level.convertAnSLF4JLevel(level))));
+    }
+
+    /** Whether it is certain that no line below INFO is wanted. */
+    private static boolean mayStartLater() {
+        String level = System.getProperty(LEVEL, System.getenv().getOrDefault(LEVEL, "INFO"));
+        return Set.of("INFO", "WARN", "ERROR").contains(level.toUpperCase(Locale.ROOT))
+                && System.getProperty("logback.configurationFile") == null
+                && System.getProperty(PROVIDER) == null;
+    }
+
+    /** Starts Logback if it was deferred. Empty if a user has chosen another backend. */
+    private static Optional<LoggerContext> logback() {
+        ILoggerFactory loggers = LoggerFactory.getILoggerFactory();
+        return (loggers instanceof DeferredLogback.EarlyLoggers ? DeferredLogback.started() : loggers)
+                        instanceof LoggerContext logback
+                ? Optional.of(logback)
+                : Optional.empty();
     }
 
     /** Libraries stay at WARN or above: their debug lines are a flood, and may hold secrets. */
@@ -61,9 +91,9 @@ public final class ProcessLog {
     }
 
     private static Optional<StandardErrorAppender> appender() {
-        return LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root
-                        && root.getAppender("STDERR") instanceof StandardErrorAppender own
-                ? Optional.of(own)
-                : Optional.empty();
+        return logback()
+                .map(logback -> logback.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("STDERR"))
+                .filter(StandardErrorAppender.class::isInstance)
+                .map(StandardErrorAppender.class::cast);
     }
 }

@@ -1,9 +1,8 @@
 package io.zitipekko.command.ops;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.run.Foreground;
-import io.zitipekko.node.LocalSystem;
-import io.zitipekko.node.trace.TracedSystem;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import java.time.Duration;
@@ -33,8 +32,7 @@ final class TestTraffic implements AutoCloseable {
     private static final long PAUSE_NANOS = 250_000_000;
 
     private final String service;
-    private final ActorSystem<Void> system =
-            TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));
+    private final ActorSystem<Void> system = Applications.newSystem();
     private final List<ZitiContext> contexts = new ArrayList<>();
 
     TestTraffic(String service) {

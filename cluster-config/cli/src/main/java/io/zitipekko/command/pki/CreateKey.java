@@ -2,6 +2,7 @@ package io.zitipekko.command.pki;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.transport.pki.KeyPairs;
+import io.zitipekko.transport.provider.NativeCryptography;
 import java.security.KeyPair;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -39,11 +40,17 @@ final class CreateKey implements Runnable {
     public void run() {
         KeyPair keys =
                 switch (curve.toUpperCase(Locale.ROOT).replace("-", "")) {
-                    case "" -> rsaBits == 0 ? KeyPairs.p256() : KeyPairs.rsa(rsaBits);
+                    case "" -> rsaBits == 0 ? KeyPairs.p256() : rsa();
                     case "P256" -> KeyPairs.p256();
                     case "P384" -> KeyPairs.p384();
                     default -> throw new CommandFailure("--curve '" + curve + "' (expected: P256 or P384)");
                 };
         System.out.println(where.open().addKey(issuer, name, keys.getPrivate()));
+    }
+
+    private KeyPair rsa() {
+        // The JDK takes many seconds to find large primes.
+        NativeCryptography.install();
+        return KeyPairs.rsa(rsaBits);
     }
 }

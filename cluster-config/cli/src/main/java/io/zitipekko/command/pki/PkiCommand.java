@@ -4,6 +4,7 @@ import io.zitipekko.command.Subcommands;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.SpiffeId;
+import io.zitipekko.transport.provider.NativeCryptography;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -176,7 +177,12 @@ public final class PkiCommand {
             if (!key.isEmpty()) {
                 return folder.withKey(key);
             }
-            return rsaBits == 0 ? folder : folder.withRsaKeys(rsaBits);
+            if (rsaBits == 0) {
+                return folder;
+            }
+            // The JDK takes many seconds to find large primes.
+            NativeCryptography.install();
+            return folder.withRsaKeys(rsaBits);
         }
 
         String file() {

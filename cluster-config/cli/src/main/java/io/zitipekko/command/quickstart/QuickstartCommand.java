@@ -6,6 +6,7 @@ import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.logging.LogOptions;
+import io.zitipekko.command.logging.ProcessLog;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
@@ -50,9 +51,6 @@ import picocli.CommandLine.Option;
         description = "Start a complete network on this machine and verify an encrypted round trip through it.")
 @WithoutLogin
 public final class QuickstartCommand implements Callable<Integer> {
-    /** Environment variable, and system property that precedes it, with the level of our log lines. */
-    public static final String LOG_LEVEL = "ZITI_PEKKO_LOG";
-
     private static final String SERVICE = "echo";
     private static final String CLIENT = "client";
     private static final String HOST = "host";
@@ -121,8 +119,8 @@ public final class QuickstartCommand implements Callable<Integer> {
      * Hides the log lines of the nodes, which would mix with the output of this command. Call it before logging starts.
      */
     public static void quietenNodes() {
-        if (System.getenv(LOG_LEVEL) == null) {
-            System.setProperty(LOG_LEVEL, "WARN");
+        if (System.getenv(ProcessLog.LEVEL) == null) {
+            System.setProperty(ProcessLog.LEVEL, "WARN");
         }
     }
 

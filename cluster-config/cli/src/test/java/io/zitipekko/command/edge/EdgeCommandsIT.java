@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandLines;
+import io.zitipekko.command.CommandTraining;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.local.LocalNetwork;
@@ -26,8 +27,10 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -51,6 +54,38 @@ class EdgeCommandsIT {
     @AfterAll
     static void stop() {
         AdministeredNetwork.stop(network);
+    }
+
+    /** Each of these libraries costs a command a tenth of a second or more. */
+    @Test
+    void shortCommandsLoadNothingThatOnlyNodesNeed(@TempDir Path own) throws Exception {
+        Path loaded = own.resolve("classes");
+        Path output = own.resolve("output");
+        ProcessBuilder builder = new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElseThrow(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Xlog:class+load:file=" + loaded + ":none",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        CommandTraining.class.getName(),
+                        network.home().apiUrl(),
+                        "admin",
+                        PASSWORD,
+                        own.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("ZITI_PEKKO_"));
+        Process commands = builder.start();
+
+        assertThat(commands.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        assertThat(commands.exitValue()).as(Files.readString(output)).isZero();
+        List<String> classes = Files.readAllLines(loaded);
+        assertThat(classes).anyMatch(line -> line.startsWith(ManagementClient.class.getName()));
+        assertThat(classes)
+                .filteredOn(Pattern.compile("^(org.apache.(pekko|ratis)|scala|ch.qos.logback|com.amazon|com.sun.jna"
+                                + "|com.typesafe|com.google.protobuf|io.(micrometer|opentelemetry))\\.")
+                        .asPredicate())
+                .isEmpty();
     }
 
     @Test
