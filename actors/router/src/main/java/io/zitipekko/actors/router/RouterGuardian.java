@@ -158,7 +158,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
     private final RouterSettings settings;
     private final CompletableFuture<Running> started;
     private final CompletableFuture<Done> restart = new CompletableFuture<>();
-    private final ControllerConnections connections = new ControllerConnections();
+    private final ControllerConnections connections;
     private final ControlMessages messages = new ControlMessages();
     private final StreamedDataModel model;
     private final LinkTable links = new LinkTable();
@@ -189,6 +189,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
         this.started = started;
         var system = context.getSystem();
         Scheduler scheduler = (delay, task) -> system.scheduler().scheduleOnce(delay, task, system.executionContext());
+        connections = new ControllerConnections(look ->
+                system.scheduler().scheduleOnce(ControllerConnections.SILENT_AFTER, look, system.executionContext()));
         model = new StreamedDataModel(settings.id());
         lease = new QuorumLease(
                 "router " + settings.id(), settings.controllers().maxStaleness(), System::nanoTime, start.clock());

@@ -64,6 +64,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.testkit.typed.Effect;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -189,7 +190,7 @@ class ControlMessagesFuzzTest {
     void noMessageBreaksARouter(byte[] bytes) {
         ControlMessages messages = new ControlMessages();
         ControlMessages.From from = new ControlMessages.From(CONTROLLER, IdleChannel.create());
-        ControllerConnections connections = new ControllerConnections();
+        ControllerConnections connections = new ControllerConnections(look -> Cancellable.alreadyCancelled());
         BehaviorTestKit<Void> router = BehaviorTestKit.create(Behaviors.setup(context -> {
             assemble(context, messages, connections);
             return Behaviors.empty();

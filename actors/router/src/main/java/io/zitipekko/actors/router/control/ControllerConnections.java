@@ -26,11 +26,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.Cancellable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,27 +48,22 @@ public final class ControllerConnections implements ControllerClient {
     private static final long UNKNOWN = Long.MAX_VALUE;
 
     /** A controller that lives answers a hurried heartbeat within two seconds. */
-    private static final Executor WHEN_SILENT = after(Duration.ofSeconds(3));
+    public static final Duration SILENT_AFTER = Duration.ofSeconds(3);
+
+    private static final Comparator<Connection> BEST_FIRST = Comparator.<Connection, Boolean>comparing(c -> c.silent)
+            .thenComparingLong(c -> c.latencyNanos)
+            .thenComparing(c -> c.id.value());
 
     private final ConcurrentHashMap<ControllerId, Connection> connections = new ConcurrentHashMap<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private volatile Optional<ControllerId> leader = Optional.empty();
     private volatile boolean everConnected;
     private volatile Set<String> removed = Set.of();
-    private final Executor whenSilent;
+    private final Function<Runnable, Cancellable> whenSilent;
 
-    public ControllerConnections() {
-        this(WHEN_SILENT);
-    }
-
-    /** @param whenSilent runs a task when a controller that has not answered until then is silent */
-    ControllerConnections(Executor whenSilent) {
+    /** @param whenSilent runs a task after {@link #SILENT_AFTER} */
+    public ControllerConnections(Function<Runnable, Cancellable> whenSilent) {
         this.whenSilent = whenSilent;
-    }
-
-    /** Runs tasks on the timer's own thread. On one or two processors Java would otherwise start a thread for each task. */
-    static Executor after(Duration delay) {
-        return CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run);
     }
 
     static final class Connection {
@@ -334,11 +329,12 @@ public final class ControllerConnections implements ControllerClient {
                 return led;
             }
         }
-        return connections.values().stream()
-                .filter(c -> !lost.contains(c) && !c.channel.isClosed())
-                .min(Comparator.<Connection, Boolean>comparing(c -> c.silent)
-                        .thenComparingLong(c -> c.latencyNanos)
-                        .thenComparing(c -> c.id.value()))
-                .orElse(null);
+        Connection best = null;
+        for (Connection c : connections.values()) {
+            if (!lost.contains(c) && !c.channel.isClosed() && (best == null || BEST_FIRST.compare(c, best) < 0)) {
+                best = c;
+            }
+        }
+        return best;
     }
 }

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.pekko.actor.Cancellable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ final class MovingRequest {
     private final CompletableFuture<Message> answer = new CompletableFuture<>();
     private final Set<Connection> asked = new HashSet<>();
     private final Connection first;
-    private final Executor whenSilent;
+    private final Function<Runnable, Cancellable> whenSilent;
     /** The controller that was asked last. The earlier ones have disconnected or fallen silent. */
     private Connection newest;
 
@@ -46,7 +46,7 @@ final class MovingRequest {
             Function<Set<Connection>, Optional<Connection>> next,
             Function<Connection, CompletionStage<Message>> sending,
             Consumer<Message> late,
-            Executor whenSilent) {
+            Function<Runnable, Cancellable> whenSilent) {
         this.first = first;
         this.newest = first;
         this.next = next;
@@ -71,7 +71,8 @@ final class MovingRequest {
         }
         long answers = controller.answers.get();
         controller.channel.hurryHeartbeat();
-        whenSilent.execute(() -> look(controller, answers));
+        Cancellable look = whenSilent.apply(() -> look(controller, answers));
+        var unused = answer.whenComplete((reply, failure) -> look.cancel());
         sending.apply(controller).whenComplete((reply, failure) -> {
             if (failure != null) {
                 failed(controller, failure);

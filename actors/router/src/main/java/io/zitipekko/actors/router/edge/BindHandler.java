@@ -20,6 +20,7 @@ import io.zitipekko.transport.edge.RetryHint;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +38,19 @@ final class BindHandler {
     private final BiConsumer<Message, Message> audit;
     private final EdgeServices services;
 
+    /** The highest connection id of a Bind so far, unsigned; -1 before the first. */
+    private final AtomicLong highestId = new AtomicLong(-1);
+
     /** @param audit receives each request with its answer, to report refusals */
     BindHandler(HostChannel connection, EdgeServices services, BiConsumer<Message, Message> audit) {
         this.audit = audit;
         this.connection = connection;
         this.services = services;
+    }
+
+    /** Whether a listener may have this id. Most SDKs confirm the close of each connection, and that need not wake an actor. */
+    boolean mayListen(int connId) {
+        return Integer.toUnsignedLong(connId) <= highestId.get();
     }
 
     void bind(EdgeSession owner, Message request) {
@@ -50,6 +59,7 @@ final class BindHandler {
             return;
         }
         int connId = id.getAsInt();
+        highestId.accumulateAndGet(Integer.toUnsignedLong(connId), Math::max);
         if (request.headers().encodedLength() > MAX_HEADERS) {
             reply(
                     request,

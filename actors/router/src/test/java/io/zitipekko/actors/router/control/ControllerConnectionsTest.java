@@ -3,8 +3,6 @@ package io.zitipekko.actors.router.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
-import static org.hamcrest.Matchers.is;
 
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.ControllerPreference;
@@ -25,8 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.actor.Cancellable;
 import org.junit.jupiter.api.Test;
 
 final class ControllerConnectionsTest {
@@ -37,11 +34,26 @@ final class ControllerConnectionsTest {
             Headers.builder().bool(ControlHeader.ASK_ANOTHER_CONTROLLER, true).build(),
             "no terminators");
 
-    private final ControllerConnections connections = new ControllerConnections(task -> this.waiting.add(task));
+    private final ControllerConnections connections = new ControllerConnections(this::whenSilent);
     private final List<String> asked = new ArrayList<>();
     private final List<Runnable> waiting = new ArrayList<>();
     /** The controllers whose channels are closed. */
     private final Set<String> closed = new HashSet<>();
+
+    private Cancellable whenSilent(Runnable look) {
+        waiting.add(look);
+        return new Cancellable() {
+            @Override
+            public boolean cancel() {
+                return waiting.remove(look);
+            }
+
+            @Override
+            public boolean isCancelled() {
+                return !waiting.contains(look);
+            }
+        };
+    }
 
     /** @param answer completes the requests of this channel */
     private ControllerId connect(String id, CompletableFuture<Message> answer) {
@@ -275,18 +287,16 @@ final class ControllerConnectionsTest {
     }
 
     @Test
-    void looksAfterControllersStartNoThreads() {
-        Set<Thread> threads = ConcurrentHashMap.newKeySet();
-        AtomicInteger looks = new AtomicInteger();
-        for (int i = 0; i < 20; i++) {
-            ControllerConnections.after(Duration.ZERO).execute(() -> {
-                threads.add(Thread.currentThread());
-                looks.incrementAndGet();
-            });
-        }
+    void anAnsweredDialLeavesNoTimer() {
+        CompletableFuture<Message> reply = new CompletableFuture<>();
+        connect("ctrl1", reply);
+        CompletableFuture<Message> answer = dial();
+        assertThat(waiting).hasSize(1);
 
-        await().untilAtomic(looks, is(20));
-        assertThat(threads).hasSize(1);
+        reply.complete(ANSWER);
+
+        assertThat(answer).isCompletedWithValue(ANSWER);
+        assertThat(waiting).isEmpty();
     }
 
     @Test

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -57,7 +58,7 @@ final class SpareAddressTest {
     private final ActorTestKit kit = ActorTestKit.create();
     private final TestProbe<TransportAddress> dials = kit.createTestProbe();
     private final TestProbe<Set<TransportAddress>> remembered = kit.createTestProbe();
-    private final ControllerConnections connections = new ControllerConnections();
+    private final ControllerConnections connections = new ControllerConnections(look -> Cancellable.alreadyCancelled());
     private final ControlMessages messages = new ControlMessages();
     private final TlsPeer peer = peer();
     private volatile @Nullable ChannelHandler open;
