@@ -36,6 +36,11 @@ public final class ServiceSessionTokens {
         this.clock = clock;
     }
 
+    /** The signatures of these tokens. */
+    public SignedTokens signatures() {
+        return tokens;
+    }
+
     /**
      * Issues the token of a stored session. Find or store the session first, so that {@code jti} names an existing
      * session.

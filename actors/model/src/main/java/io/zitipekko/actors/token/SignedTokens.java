@@ -177,6 +177,11 @@ public final class SignedTokens {
         }
     }
 
+    /** Whether the signature of this token was verified recently. Says nothing about its validity now. */
+    public boolean remembers(String token) {
+        return token.length() <= LONGEST && verified.get(VerifiedTokens.digest(token)) != null;
+    }
+
     /** The {@code kid} that a token names; nothing is verified. Empty if the token cannot be read. */
     public static Optional<String> keyOf(String token) {
         try {

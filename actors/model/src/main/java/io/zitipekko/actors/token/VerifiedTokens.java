@@ -23,6 +23,9 @@ final class VerifiedTokens {
      */
     private static final int LONGEST = 4096;
 
+    /** Creating a digest takes longer than using it. */
+    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(VerifiedTokens::sha256);
+
     private final Map<String, Entry> entries;
 
     /** @param most the maximum number of tokens; the least recently used ones are dropped first */
@@ -44,10 +47,12 @@ final class VerifiedTokens {
     record Entry(Fingerprint kid, PublicKey key, JWTClaimsSet claims) {}
 
     static String digest(String token) {
+        return Base64.getEncoder().encodeToString(SHA_256.get().digest(token.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static MessageDigest sha256() {
         try {
-            return Base64.getEncoder()
-                    .encodeToString(
-                            MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("every JDK has SHA-256", e);
         }

@@ -104,9 +104,12 @@ public record TokenAccess(
         ids.addAll(tokenIds);
         ids.add(apiSessionId.value());
         ids.add(identityId.value());
-        return ids.stream()
-                .filter(EntityId::isPossible)
-                .<EntityId>map(RevocationId::new)
-                .toList();
+        List<EntityId> revocations = new ArrayList<>(ids.size());
+        for (String id : ids) {
+            if (EntityId.isPossible(id)) {
+                revocations.add(new RevocationId(id));
+            }
+        }
+        return revocations;
     }
 }

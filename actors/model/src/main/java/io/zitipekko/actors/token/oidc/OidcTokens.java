@@ -15,6 +15,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /** Signs and verifies access tokens and refresh tokens. Callers must check for revocations. Thread-safe. */
@@ -27,6 +28,11 @@ public final class OidcTokens {
     private final SignedTokens tokens;
     private final Duration oldest;
     private final InstantSource clock;
+
+    /** The claims that were read last. A token is verified at each use all the same. */
+    private final AtomicReferenceArray<Read> recent = new AtomicReferenceArray<>(256);
+
+    private record Read(JWTClaimsSet from, OidcClaims claims) {}
 
     /** Accepts tokens until they expire. */
     public OidcTokens(SignedTokens tokens) {
@@ -104,12 +110,23 @@ public final class OidcTokens {
      * Returns the claims of a token. It must have this type, come from a controller of this network and not have
      * expired.
      */
+    @SuppressWarnings("ReferenceEquality") // SignedTokens returns the same object while it remembers a token
     public OidcClaims verify(String token, OidcClaims.Type type) throws InvalidTokenException {
         JWTClaimsSet claims = tokens.verify(token);
         if (time(claims.getIssueTime()).plus(oldest).isBefore(clock.instant())) {
             throw new InvalidTokenException(
                     Reason.EXPIRED, "token is older than this controller's maximum token lifetime (" + oldest + ")");
         }
+        int slot = System.identityHashCode(claims) % recent.length();
+        Read known = recent.get(slot);
+        if (known == null || known.from() != claims || known.claims().type() != type) {
+            known = new Read(claims, read(claims, type));
+            recent.set(slot, known);
+        }
+        return known.claims();
+    }
+
+    private static OidcClaims read(JWTClaimsSet claims, OidcClaims.Type type) throws InvalidTokenException {
         try {
             if (!type.wireName().equals(claims.getStringClaim("z_t"))) {
                 throw invalid(

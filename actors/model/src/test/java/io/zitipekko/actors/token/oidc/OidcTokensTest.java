@@ -1,6 +1,7 @@
 package io.zitipekko.actors.token.oidc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jwt.JWTClaimsSet;
@@ -72,6 +73,8 @@ class OidcTokensTest {
     void aRefreshTokenOpensNothingAndAnAccessTokenRefreshesNothing() {
         String refresh = tokens.sign(claims(OidcClaims.Type.REFRESH));
         String access = tokens.sign(claims(OidcClaims.Type.ACCESS));
+        // Also after a proper use, whose claims are remembered.
+        assertThatCode(() -> tokens.verify(refresh, OidcClaims.Type.REFRESH)).doesNotThrowAnyException();
 
         assertThatThrownBy(() -> tokens.verify(refresh, OidcClaims.Type.ACCESS))
                 .isInstanceOf(InvalidTokenException.class);
