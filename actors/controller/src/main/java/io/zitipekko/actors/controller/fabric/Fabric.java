@@ -7,6 +7,7 @@ import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.apisession.ApiSessionPublisher;
 import io.zitipekko.actors.controller.fabric.apisession.DevicePosturePublisher;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitStarter;
 import io.zitipekko.actors.controller.fabric.circuit.Circuits;
 import io.zitipekko.actors.controller.fabric.circuit.QuorumGuard;
 import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
@@ -91,10 +92,10 @@ public record Fabric(
         RouterRelay routerRelay = new RouterRelay(state);
         Invitation invitation = new Invitation();
         LiveIdentities connections = sessions.identities();
-        ActorRef<Circuits.Command> circuits = context.spawn(
-                Circuits.create(state, sessions.dialAuthorizer(), id -> state.terminators()
-                        .invalidate(id, clock)),
-                "circuits");
+        ActorRef<Circuits.Command> circuits =
+                context.spawn(Circuits.create(state, id -> state.terminators().invalidate(id, clock)), "circuits");
+        ActorRef<CircuitStarter.Command> starter =
+                CircuitStarter.spawn(context, state, sessions.dialAuthorizer(), circuits);
         ActorRef<Links.Command> links = context.spawn(Links.create(state, Circuits.linkListener(circuits)), "links");
         ActorRef<DataModelPublisher.Command> dataModel =
                 context.spawn(DataModelPublisher.create(state, signingKeys, nanos), "data-model");
@@ -109,7 +110,7 @@ public record Fabric(
                         self -> ControlRequests.of(
                                 new RouterRequests(state, self),
                                 new LinkReports(links, new MetricsEvents(state)::reported),
-                                new CircuitReports(state.others(), relay, circuits, links),
+                                new CircuitReports(state.others(), relay, starter, links),
                                 new FabricTerminators(state, self),
                                 new HostedTerminators(state, sessions.dialAuthorizer(), self),
                                 new EdgeReports(state, sessions.apiSessions(), parts),
@@ -123,12 +124,12 @@ public record Fabric(
         if (lease.isLimited()) {
             context.spawn(QuorumGuard.create(state, quorum), "quorum-guard");
         }
-        DialCounts dials = new DialCounts(events, clock.instant());
+        DialCounts counts = new DialCounts(events, clock.instant());
         system.scheduler()
                 .scheduleAtFixedRate(
                         DialCounts.INTERVAL,
                         DialCounts.INTERVAL,
-                        () -> dials.publish(clock.instant()),
+                        () -> counts.publish(clock.instant()),
                         system.executionContext());
         ClusterEventPublisher controllers = new ClusterEventPublisher(cluster, model, events);
         system.scheduler()

@@ -31,6 +31,13 @@ public interface DialAuthorizer {
     DialDecision decide(String accessToken, IdentityId said, ServiceId service, RouterId router);
 
     /**
+     * Whether a decision must first verify a signature, which may take a millisecond.
+     *
+     * @param serviceSessionToken empty for a dial without a service session
+     */
+    boolean mustVerify(String apiSessionToken, String serviceSessionToken);
+
+    /**
      * Repeats a decision with the newest state of the model. Does not verify the signatures of the tokens again,
      * because they cannot change.
      *

@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.Identity;
@@ -45,13 +46,16 @@ import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Response;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -123,6 +127,38 @@ class CircuitsTest {
                         .orElseThrow()
                         .dynamicCost())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void aDialStaysOnTheEventLoopUnlessItMustVerifyASignature() {
+        Map<String, String> threads = new ConcurrentHashMap<>();
+        TestFabric.Decisions usual = network.authorizer;
+        network.authorizer = (api, session, type, router) -> {
+            threads.put(api, Thread.currentThread().getName());
+            return usual.decide(api, session, type, router);
+        };
+
+        for (String token : List.of("ey-known", TestFabric.UNVERIFIED)) {
+            ingress.ask(new CreateCircuitV3Request("client", "plain", token, List.of(), "", "", PeerData.EMPTY)
+                    .toMessage());
+        }
+
+        assertThat(threads.get("ey-known")).contains(EventLoopConfigurator.DISPATCHER);
+        assertThat(threads.get(TestFabric.UNVERIFIED)).contains("default-dispatcher");
+    }
+
+    @Test
+    void aServiceWithManyTerminatorsIsSearchedOffTheEventLoop() {
+        Queue<String> threads = new ConcurrentLinkedQueue<>();
+        network.events.subscribe(
+                CircuitEvent.class, event -> threads.add(Thread.currentThread().getName()));
+        network.change(IntStream.range(0, 1000)
+                .mapToObj(i -> Samples.put(Samples.terminator("many" + i, "plain", "r2")))
+                .toArray(Change[]::new));
+
+        dial("plain");
+
+        assertThat(threads).singleElement().asString().contains("default-dispatcher");
     }
 
     @Test

@@ -214,8 +214,6 @@ class RouterRequestsTest {
         left.close("gone");
 
         ControlRequests.of(new EdgeReports(state, null, new FabricActors(null, null, null, null, null, connections)))
-                .handler(ControlContentType.CONNECT_EVENTS)
-                .orElseThrow()
                 .handle(
                         left,
                         Message.of(

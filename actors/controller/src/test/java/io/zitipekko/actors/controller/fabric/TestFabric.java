@@ -74,6 +74,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A controller's fabric in one JVM with a model in memory and a clock that tests move. */
 final class TestFabric implements AutoCloseable {
+    /** The start of a token whose signature the controller has not verified yet. */
+    static final String UNVERIFIED = "ey-new";
+
     /** A clock that stands still until a test moves it. */
     static final class TestClock extends Clock {
         private volatile Instant now = Instant.now();
@@ -209,6 +212,11 @@ final class TestFabric implements AutoCloseable {
                     public DialDecision decide(
                             String accessToken, IdentityId said, ServiceId service, RouterId router) {
                         return authorizer.decide(accessToken, "", PolicyType.DIAL, router);
+                    }
+
+                    @Override
+                    public boolean mustVerify(String api, String session) {
+                        return api.startsWith(UNVERIFIED);
                     }
 
                     @Override

@@ -97,6 +97,21 @@ class AccessTokenDialsTest {
     }
 
     @Test
+    void onlyTheFirstDialWithAnUnknownTokenMustVerifyItsSignature() {
+        DialAuthorizer authorizer = world.sessions.dialAuthorizer();
+        // Refresh tokens are not remembered when they are signed.
+        String unknown = world.sessions.accessTokens().sign(claims.withType(OidcClaims.Type.REFRESH));
+        String own = world.sessions.accessTokens().sign(claims);
+        assertThat(authorizer.mustVerify(own, "")).isFalse();
+        assertThat(authorizer.mustVerify(own, unknown)).isTrue();
+        assertThat(authorizer.mustVerify(unknown, "")).isTrue();
+
+        authorizer.decide(unknown, client, service, router);
+
+        assertThat(authorizer.mustVerify(unknown, "")).isFalse();
+    }
+
+    @Test
     void theIdentityIsTheTokensAndNotTheRouters() {
         assertThat(dial()).isInstanceOfSatisfying(DialDecision.Allowed.class, allowed -> assertThat(
                         allowed.identity().id())

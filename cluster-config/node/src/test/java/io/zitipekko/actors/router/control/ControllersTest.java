@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
@@ -44,7 +45,7 @@ final class ControllersTest {
 
     private final ActorTestKit kit = ActorTestKit.create();
     private final TestProbe<Set<TransportAddress>> remembered = kit.createTestProbe();
-    private final ControllerConnections connections = new ControllerConnections();
+    private final ControllerConnections connections = new ControllerConnections(look -> Cancellable.alreadyCancelled());
     private final ControlMessages messages = new ControlMessages();
     private final Channel channel = (Channel) Proxy.newProxyInstance(
             Channel.class.getClassLoader(),

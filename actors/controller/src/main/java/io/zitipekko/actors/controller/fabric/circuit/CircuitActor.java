@@ -57,9 +57,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A circuit, from its request to its removal. {@link Circuits} starts this actor for each request. It checks the
+ * A circuit, from its request to its removal. {@link CircuitStarter} starts this actor for each request. It checks the
  * dialer's rights, routes over all hops in parallel, if necessary twice, and answers. Then {@link OpenCircuit} takes
- * over. A dial writes nothing to disk. If this actor fails, it stops and its parent unroutes the circuit. If the node
+ * over. A dial writes nothing to disk. If this actor fails, it stops and {@link Circuits} unroutes the circuit. If the node
  * stops, circuits stay routed and continue without a controller.
  */
 public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
@@ -116,7 +116,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private final CircuitDial dial;
     private final CircuitId id;
     private final CircuitTable.Entry entry;
-    private final ActorRef<Circuits.Command> parent;
+    private final ActorRef<CircuitStarter.Command> parent;
     private final Span span;
     /** Routers that have, or may have, routes of an abandoned attempt. */
     private final Set<RouterId> staleRoutes = new HashSet<>();
@@ -137,7 +137,10 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
     private final Set<RouterId> routed = new HashSet<>();
 
     static Behavior<Command> create(
-            CircuitContext state, OpeningCircuits opening, ActorRef<Circuits.Command> parent, DialRequest request) {
+            CircuitContext state,
+            OpeningCircuits opening,
+            ActorRef<CircuitStarter.Command> parent,
+            DialRequest request) {
         ConnectedRouter ingress = request.router();
         return Behaviors.setup(context -> {
             CircuitAdmission.Verdict verdict;
@@ -196,7 +199,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             CircuitContext state,
-            ActorRef<Circuits.Command> parent,
+            ActorRef<CircuitStarter.Command> parent,
             DialRequest request,
             CircuitDial dial,
             CircuitId id,
@@ -322,7 +325,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         Terminator terminator = plan().terminator();
         if (from.equals(terminator.routerId()) && result.errorCode() == RouteErrorCode.INVALID_TERMINATOR) {
             avoided.add(terminator.id());
-            parent.tell(new Circuits.TerminatorInvalid(terminator.id()));
+            parent.tell(new CircuitStarter.TerminatorInvalid(terminator.id()));
         }
     }
 
@@ -449,7 +452,7 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         state.circuits().opened(entry, status, new CircuitTable.Ends(plan(), hostedBy));
         state.dialCosts().dialSucceeded(terminator.id());
         state.dialCosts().circuitOpened(terminator.id());
-        parent.tell(new Circuits.Settled(getContext().getSelf()));
+        parent.tell(new CircuitStarter.Opened(getContext().getSelf()));
         span.end();
         Behavior<Command> open = new OpenCircuit(getContext(), state, timers, entry, dial, plan(), status);
         LogLine.debug(LOG)

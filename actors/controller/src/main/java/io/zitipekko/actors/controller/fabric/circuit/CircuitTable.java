@@ -101,12 +101,17 @@ public final class CircuitTable {
             return Optional.ofNullable(ends);
         }
 
-        private List<EntityId> concerns() {
+        private List<EntityId> dialerConcerns() {
             List<EntityId> ids = new ArrayList<>();
             ids.add(ingress);
             ids.add(dial.service().id());
             dial.identity().ifPresent(ids::add);
             dial.access().ifPresent(access -> ids.addAll(access.endedBy()));
+            return ids;
+        }
+
+        private List<EntityId> hostConcerns() {
+            List<EntityId> ids = new ArrayList<>();
             Ends known = ends;
             if (known != null) {
                 ids.add(known.router());
@@ -138,14 +143,14 @@ public final class CircuitTable {
             return false;
         }
         opening.add(entry);
-        index(entry);
+        entry.dialerConcerns().forEach(concern -> add(byConcern, concern, entry));
         return true;
     }
 
     /** Makes the circuit visible. From now on its host's rights count, too. */
     void opened(Entry entry, CircuitStatus status, Ends ends) {
         entry.ends = ends;
-        index(entry);
+        entry.hostConcerns().forEach(concern -> add(byConcern, concern, entry));
         status.links().forEach(link -> add(byLink, link, entry));
         entry.status = status;
         opening.remove(entry);
@@ -178,12 +183,9 @@ public final class CircuitTable {
     void forget(CircuitId id, Entry entry) {
         byId.remove(id, entry);
         opening.remove(entry);
-        entry.concerns().forEach(concern -> remove(byConcern, concern, entry));
+        entry.dialerConcerns().forEach(concern -> remove(byConcern, concern, entry));
+        entry.hostConcerns().forEach(concern -> remove(byConcern, concern, entry));
         entry.status().ifPresent(status -> status.links().forEach(link -> remove(byLink, link, entry)));
-    }
-
-    private void index(Entry entry) {
-        entry.concerns().forEach(concern -> add(byConcern, concern, entry));
     }
 
     private static <K> void add(Map<K, Set<Entry>> index, K key, Entry entry) {

@@ -1,19 +1,14 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
-import io.zitipekko.actors.controller.fabric.circuit.dial.DialRequest;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.fabric.path.Topology;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
-import io.zitipekko.actors.controller.session.DialAuthorizer;
-import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkId;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
-import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
 import io.zitipekko.actors.model.policy.LostAccess;
@@ -24,8 +19,6 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.InspectRequest;
 import io.zitipekko.transport.control.proto.InspectResponse;
-import io.zitipekko.transport.edge.EdgeErrorCode;
-import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,19 +48,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The parent of all {@link CircuitActor}s. Starts one for each request. Tells circuits about lost links, and ends
- * circuits that have lost their right. Periodically moves expensive circuits to cheaper paths. Resumes after a failure:
- * its own state is only a count, and the circuits are in the {@link CircuitTable}. If the actor of a circuit fails, it
- * stops, and this actor unroutes the circuit.
+ * Handles what concerns many circuits at once. Tells circuits about lost links, ends circuits that have lost their right,
+ * and adopts those of other controllers. Periodically moves expensive circuits to cheaper paths. Resumes after a failure,
+ * because the circuits are in the {@link CircuitTable}. If the actor of a circuit fails, it stops, and this actor unroutes
+ * the circuit.
  */
 public final class Circuits extends AbstractBehavior<Circuits.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(Circuits.class);
 
     /** The messages of this actor. */
     public sealed interface Command {}
-
-    /** A router requests a circuit. {@code request} is one of the five kinds in protocol/03 section 8.1. */
-    public record Dial(ConnectedRouter router, Message request) implements Command {}
 
     /** The circuits on this link must look for another path. */
     public record LinkLost(LinkId link) implements Command {}
@@ -104,8 +94,8 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
      */
     private record Left(ConnectedRouter router, Instant before, Optional<RouterCircuits> circuits) implements Command {}
 
-    /** A circuit is open, or could not be opened. */
-    record Settled(ActorRef<CircuitActor.Command> circuit) implements Command {}
+    /** The actor of a circuit has failed. */
+    record Failed(ActorRef<Void> circuit, Throwable cause) implements Command {}
 
     /** The router of a terminator does not know the terminator. */
     record TerminatorInvalid(TerminatorId id) implements Command {}
@@ -121,7 +111,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     private static final Duration REPORTED_IDLE = Duration.ofMinutes(1);
 
     private final CircuitContext state;
-    private final OpeningCircuits opening;
+
     private final Consumer<TerminatorId> invalidate;
     private final TimerScheduler<Command> timers;
     /** The circuits that this controller is taking over. */
@@ -130,14 +120,10 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     private boolean searching;
 
     /** @param invalidate takes a terminator out of use that its router does not know */
-    public static Behavior<Command> create(
-            CircuitContext state, DialAuthorizer authorizer, Consumer<TerminatorId> invalidate) {
-        Behavior<Command> behavior = Behaviors.setup(context -> Behaviors.withTimers(timers -> new Circuits(
-                context,
-                timers,
-                state,
-                new OpeningCircuits(new CircuitAdmission(state.model(), authorizer)),
-                invalidate)));
+    public static Behavior<Command> create(CircuitContext state, Consumer<TerminatorId> invalidate) {
+        Behavior<Command> behavior = Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new Circuits(context, timers, state, invalidate)));
+
         return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume());
     }
 
@@ -160,11 +146,9 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             CircuitContext state,
-            OpeningCircuits opening,
             Consumer<TerminatorId> invalidate) {
         super(context);
         this.state = state;
-        this.opening = opening;
         this.invalidate = invalidate;
         this.timers = timers;
         timers.startTimerWithFixedDelay(
@@ -174,11 +158,6 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(Dial.class, this::dial)
-                .onMessage(Settled.class, settled -> {
-                    opening.end(settled.circuit().unsafeUpcast());
-                    return this;
-                })
                 .onMessage(LinkLost.class, this::linkLost)
                 .onMessage(CostChanged.class, this::costChanged)
                 .onMessage(Committed.class, this::committed)
@@ -191,43 +170,19 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
                 .onMessage(FindClosed.class, tick -> findClosed())
                 .onMessage(Adopt.class, this::adopt)
                 .onMessage(Confirmed.class, this::confirmed)
-                .onSignal(ChildFailed.class, this::circuitFailed)
-                .onSignal(Terminated.class, ended -> {
-                    opening.end(ended.getRef());
-                    return this;
-                })
+                .onMessage(Failed.class, this::circuitFailed)
+                .onSignal(ChildFailed.class, failed -> circuitFailed(new Failed(failed.getRef(), failed.getCause())))
+                .onSignal(Terminated.class, ended -> this)
                 .build();
-    }
-
-    private Behavior<Command> dial(Dial dial) {
-        RouterId router = dial.router().id();
-        DialRequest request = new DialRequest(dial.router(), dial.request(), state.others());
-        Optional<String> stale = state.lease().refusal();
-        if (stale.isPresent()) {
-            request.refer(stale.get());
-            state.events().publish(dial.router().refusal(state.now(), PolicyType.DIAL, Parties.UNKNOWN, stale.get()));
-            return this;
-        }
-        if (opening.isFull(router)) {
-            request.refuse(
-                    EdgeErrorCode.INTERNAL, RetryHint.TOO_BUSY, "router " + router + " has too many pending circuits");
-            return this;
-        }
-        ActorRef<CircuitActor.Command> circuit = getContext()
-                .spawnAnonymous(CircuitActor.create(state, opening, getContext().getSelf(), request));
-        opening.begin(circuit.unsafeUpcast(), router);
-        getContext().watch(circuit);
-        return this;
     }
 
     /** Removes the circuit of the failed actor. Otherwise the routers would keep it, because nobody else ends it. */
     @SuppressWarnings("EqualsIncompatibleType") // the signal names the actor without its type
-    private Behavior<Command> circuitFailed(ChildFailed failed) {
-        opening.end(failed.getRef());
-        LOG.error("circuit actor failed; removing its circuit", failed.getCause());
+    private Behavior<Command> circuitFailed(Failed failed) {
+        LOG.error("circuit actor failed; removing its circuit", failed.cause());
         for (Map.Entry<CircuitId, CircuitTable.Entry> circuit :
                 state.circuits().entries().entrySet()) {
-            if (circuit.getValue().actor().equals(failed.getRef())) {
+            if (circuit.getValue().actor().equals(failed.circuit())) {
                 state.circuits().release(circuit.getKey(), circuit.getValue());
                 circuit.getValue().status().ifPresent(status -> {
                     status.nodes().forEach(r -> state.unroutes().unroute(r, status.id(), true));
@@ -283,7 +238,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
 
     /**
      * Never fails. Empty without a usable answer. Reads the answer in another thread, because it may have megabytes and
-     * all dials start in this actor.
+     * revocations pass through this actor.
      */
     private CompletionStage<Optional<RouterCircuits>> askForCircuits(ConnectedRouter router) {
         Message request = Message.of(
@@ -398,7 +353,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
         return this;
     }
 
-    /** Starts the search in another thread. With hundreds of routers it takes seconds, and all dials start in this actor. */
+    /** Starts the search in another thread. With hundreds of routers it takes seconds, and revocations pass through this actor. */
     private Behavior<Command> optimize() {
         state.dialCosts().forgetIdle();
         state.unroutes()

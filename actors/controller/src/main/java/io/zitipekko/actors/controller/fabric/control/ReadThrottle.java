@@ -20,6 +20,11 @@ final class ReadThrottle {
         this.channel = channel;
     }
 
+    /** Whether the actor has handled all messages. */
+    synchronized boolean isIdle() {
+        return messages == 0;
+    }
+
     /** A message waits from now on. */
     void arrived(Message message) {
         synchronized (this) {

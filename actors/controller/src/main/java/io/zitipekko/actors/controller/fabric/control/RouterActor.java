@@ -1,7 +1,6 @@
 package io.zitipekko.actors.controller.fabric.control;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.status.RouterStatus.SyncStatus;
@@ -28,7 +27,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -161,26 +159,11 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
 
     private Behavior<Command> received(Received received) {
         try {
-            handle(received.message());
+            requests.handle(router, received.message());
         } finally {
             received.handled().run();
         }
         return this;
-    }
-
-    private void handle(Message message) {
-        Optional<ControlRequests.Handler> handler = requests.handler(message.contentType());
-        if (handler.isEmpty()) {
-            LogLine.debug(LOG)
-                    .router(router.id())
-                    .log("{}: content type {} is not handled", router, message.contentType());
-            return;
-        }
-        try {
-            handler.get().handle(router, message);
-        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            LogLine.debug(LOG).router(router.id()).log("{}: {} cannot be decoded: {}", router, message, e.getMessage());
-        }
     }
 
     private Behavior<Command> terminatorCreated(TerminatorCreated created) {

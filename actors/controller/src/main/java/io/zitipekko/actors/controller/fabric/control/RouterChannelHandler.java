@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.control;
 
+import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelHandler;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the messages of a control channel to its {@link RouterActor}. Until this actor has started, reading stops, and
- * the few messages on their way wait here.
+ * the few messages on their way wait here. A quick message skips the actor if no other one waits, so the order is kept.
  */
 final class RouterChannelHandler implements ChannelHandler {
     private final ConnectedRouter router;
@@ -21,6 +22,7 @@ final class RouterChannelHandler implements ChannelHandler {
     private final Object lock = new Object();
     private final Deque<RouterActor.Command> early = new ArrayDeque<>();
     private volatile @Nullable ActorRef<RouterActor.Command> actor;
+    private volatile @Nullable ControlRequests requests;
 
     /** @param onClosed gets the reason when the channel has closed */
     RouterChannelHandler(ConnectedRouter router, Channel channel, Consumer<String> onClosed) {
@@ -29,11 +31,12 @@ final class RouterChannelHandler implements ChannelHandler {
         this.onClosed = onClosed;
     }
 
-    void attach(ActorRef<RouterActor.Command> newActor) {
+    void attach(ActorRef<RouterActor.Command> newActor, ControlRequests handlers) {
         synchronized (lock) {
             early.forEach(newActor::tell);
             early.clear();
             actor = newActor;
+            requests = handlers;
         }
     }
 
@@ -53,7 +56,13 @@ final class RouterChannelHandler implements ChannelHandler {
 
     @Override
     public void onMessage(Message message) {
-        if (!router.isDismissed()) {
+        if (router.isDismissed()) {
+            return;
+        }
+        ControlRequests handlers = requests;
+        if (handlers != null && handlers.isQuick(message) && throttle.isIdle()) {
+            handlers.handle(router, message);
+        } else {
             throttle.arrived(message);
             tell(new RouterActor.Received(message, () -> throttle.handled(message)));
         }

@@ -144,7 +144,7 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         ConnectedRouter router = opened.router();
         ActorRef<RouterActor.Command> actor = getContext().spawnAnonymous(RouterActor.create(state, router, requests));
         actors.put(router, actor);
-        opened.handler().attach(actor);
+        opened.handler().attach(actor, requests);
         opened.channel().resumeReading();
         LogLine.info(LOG)
                 .router(router.id())

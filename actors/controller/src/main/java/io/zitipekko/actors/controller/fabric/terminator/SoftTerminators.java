@@ -125,6 +125,10 @@ public final class SoftTerminators {
         this.costs = costs;
     }
 
+    int count() {
+        return all.size();
+    }
+
     /** Sets the listener. There is at most one. */
     public void onChange(Listener newListener) {
         listener = newListener;

@@ -93,6 +93,11 @@ public record TerminatorDirectory(Model model, SoftTerminators soft, DialCosts c
         return same;
     }
 
+    @Override
+    public int count() {
+        return soft.count() + model.view().count(Terminators.TYPE);
+    }
+
     /** All terminators of a router. */
     public List<Terminator> ofRouter(RouterId router) {
         ModelView view = model.view();

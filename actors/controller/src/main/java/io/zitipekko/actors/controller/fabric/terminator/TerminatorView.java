@@ -14,6 +14,9 @@ public interface TerminatorView {
     /** The terminators of one instance of a service. The empty instance stands for terminators without an instance. */
     List<Terminator> ofInstance(ServiceId service, String instanceId);
 
+    /** The number of all terminators. */
+    int count();
+
     /** Whether the terminator's host has the permissions that it needs. */
     boolean mayServe(Terminator terminator, ModelView view);
 

@@ -158,6 +158,12 @@ public record PolicyDialAuthorizer(
     }
 
     @Override
+    public boolean mustVerify(String apiSessionToken, String serviceSessionToken) {
+        return TokenSessions.isSigned(apiSessionToken) && !tokenSessions.remembers(apiSessionToken)
+                || !serviceSessionToken.isEmpty() && !tokens.signatures().remembers(serviceSessionToken);
+    }
+
+    @Override
     public DialDecision confirm(DialDecision.Allowed allowed, PolicyType type, RouterId router) {
         ModelView view = model.view();
         boolean enabled = view.get(Identities.TYPE, allowed.identity().id())

@@ -51,6 +51,11 @@ public final class TokenSessions {
         return token.startsWith("ey");
     }
 
+    /** Whether {@link #resolve} has no signature to verify. */
+    public boolean remembers(String token) {
+        return tokens.signatures().remembers(token);
+    }
+
     /**
      * Finds the session of an access token that a router passes on. The router has checked the SDK's certificate itself.
      *

@@ -122,6 +122,22 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
         return verdict;
     }
 
+    /** Whether {@link #admit} has no signature to verify. */
+    public boolean isQuick(Message request) {
+        return switch (request.contentType()) {
+            case ControlContentType.CREATE_CIRCUIT_V2_REQUEST, ControlContentType.CREATE_CIRCUIT_V3_REQUEST ->
+                !authorizer.mustVerify(
+                        request.headers()
+                                .string(ControlHeader.CIRCUIT_API_SESSION_TOKEN)
+                                .orElse(""),
+                        request.headers()
+                                .string(ControlHeader.CIRCUIT_SESSION_TOKEN)
+                                .orElse(""));
+            case ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_REQUEST, ControlContentType.CIRCUIT_REQUEST -> true;
+            default -> false;
+        };
+    }
+
     /** Decides a trial dial, which has no session. The caller must have checked the identity's login and posture. */
     public static Verdict forTrial(
             ModelView view, RouterId routerId, Identity dialer, Service service, String instanceId, PeerData data) {

@@ -5,7 +5,7 @@ import io.zitipekko.actors.controller.fabric.PeerView;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitRelay.Kind;
-import io.zitipekko.actors.controller.fabric.circuit.Circuits;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitStarter;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.link.Links;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
@@ -27,25 +27,25 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param relay passes reports to other owners
  */
 public record CircuitReports(
-        PeerView others, CircuitRelay relay, ActorRef<Circuits.Command> circuits, ActorRef<Links.Command> links)
+        PeerView others, CircuitRelay relay, ActorRef<CircuitStarter.Command> starter, ActorRef<Links.Command> links)
         implements ControlRequests.Subject {
     /** An unknown circuit that was idle for longer has lost its other end. */
     private static final Duration LEFT_AFTER = Duration.ofDays(1);
 
     @Override
     public void register(ControlRequests handlers) {
-        handlers.on(ControlContentType.CIRCUIT_REQUEST, this::dial)
-                .on(ControlContentType.CREATE_CIRCUIT_REQUEST, this::dial)
-                .on(ControlContentType.CREATE_CIRCUIT_V2_REQUEST, this::dial)
-                .on(ControlContentType.CREATE_CIRCUIT_V3_REQUEST, this::dial)
-                .on(ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_REQUEST, this::dial)
-                .on(ControlContentType.ROUTE_RESULT, this::routed)
-                .on(ControlContentType.FAULT, this::fault)
+        handlers.onQuick(ControlContentType.CIRCUIT_REQUEST, this::dial)
+                .onQuick(ControlContentType.CREATE_CIRCUIT_REQUEST, this::dial)
+                .onQuick(ControlContentType.CREATE_CIRCUIT_V2_REQUEST, this::dial)
+                .onQuick(ControlContentType.CREATE_CIRCUIT_V3_REQUEST, this::dial)
+                .onQuick(ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_REQUEST, this::dial)
+                .onQuick(ControlContentType.ROUTE_RESULT, this::routed)
+                .onQuick(ControlContentType.FAULT, this::fault)
                 .on(ControlContentType.CIRCUIT_CONFIRMATION, this::confirmation);
     }
 
     private void dial(ConnectedRouter router, Message message) {
-        circuits.tell(new Circuits.Dial(router, message));
+        starter.tell(new CircuitStarter.Dial(router, message));
     }
 
     private void routed(ConnectedRouter router, Message message) {
