@@ -44,6 +44,7 @@ install_tools() {
     PATH=$PATH:/usr/sbin command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
   done
   compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || missing+=(postgresql)
+  [ -x /usr/bin/time ] || missing+=(time)
   command -v chromedriver >/dev/null || missing+=(chromium chromium-driver)
   [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"
   # The same JDK on each machine, whatever its default is.

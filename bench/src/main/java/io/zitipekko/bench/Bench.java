@@ -13,6 +13,11 @@ public interface Bench {
     /** A description in one line. */
     String description();
 
+    /** Whether it can only run with {@code --peer}. */
+    default boolean needsPeer() {
+        return false;
+    }
+
     /** The names of the figures that this bench delivers. The report marks missing ones as failed. */
     List<String> figures(Setting setting);
 

@@ -115,7 +115,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--peer",
             paramLabel = "PROGRAM",
-            description = "Path of OpenZiti's 'ziti' program. 'tunnel' then measures it too, in turns.")
+            description = "Path of OpenZiti's 'ziti' program. 'versus' needs it, and 'tunnel' then measures it too.")
     @Nullable
     Path peer;
 
@@ -135,7 +135,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "ROLE=OPTIONS",
             description = "JVM options for one process, e.g."
                     + " router-a=-XX:StartFlightRecording=filename=/tmp/a.jfr. Roles: controller, router-a, router-b,"
-                    + " client, host, and those of the floors. May be repeated.")
+                    + " client, host, run, cli, and those of the floors. May be repeated.")
     Map<String, String> javaOptions = new LinkedHashMap<>();
 
     @Option(names = "--home", description = "Folder in which to keep config files and logs (default: a temporary one).")
@@ -151,7 +151,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        List<Bench> chosen = Benches.named(names);
+        List<Bench> chosen = Benches.named(names, peer != null);
         RevocationBench.requireKinds(kinds);
         ClusterBench.requireParts(
                 parts.stream().filter(part -> !TunnelBench.hasPart(part)).toList());
@@ -160,7 +160,7 @@ public final class BenchCommand implements Callable<Integer> {
         Path folder = home == null
                 ? Files.createTempDirectory("ziti-pekko-bench-")
                 : Files.createDirectories(home).toAbsolutePath();
-        Launcher launcher = new Launcher(Launcher.scriptOfThisRun(), folder.resolve("logs"), javaOptions, Map.of());
+        Launcher launcher = new Launcher(Launcher.scriptOfThisRun(), folder.resolve("logs"), javaOptions);
         // This process also creates the node files. Its log lines go to the log, not between the figures.
         PrintStream figures = System.out;
         Report report = new Report(figures, json, earlier);

@@ -14,12 +14,15 @@ import io.zitipekko.bench.data.DialBench;
 import io.zitipekko.bench.data.RoundTripBench;
 import io.zitipekko.bench.data.ThroughputBench;
 import io.zitipekko.bench.fleet.FleetBench;
+import io.zitipekko.bench.footprint.CliBench;
+import io.zitipekko.bench.footprint.FootprintBench;
 import io.zitipekko.bench.path.DelayBench;
 import io.zitipekko.bench.revocation.CrowdBench;
 import io.zitipekko.bench.revocation.RevocationBench;
 import io.zitipekko.bench.scale.ScaleBench;
 import io.zitipekko.bench.scale.SlowReaderBench;
 import io.zitipekko.bench.tunnel.TunnelBench;
+import io.zitipekko.bench.versus.VersusBench;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -28,6 +31,8 @@ final class Benches {
     // Benches that enlarge the model come last.
     static final List<Bench> ALL = List.of(
             new StartupBench(),
+            new CliBench(),
+            new FootprintBench(),
             new ThroughputBench(),
             new RoundTripBench(),
             new DialBench(),
@@ -45,18 +50,29 @@ final class Benches {
             new ManyIdentitiesBench(),
             new DelayBench(),
             new TunnelBench(),
+            new VersusBench(),
             new ClusterBench(),
             new FaultBench());
 
     private Benches() {}
 
     /**
-     * The benches with these names, or all when there are no names.
+     * The benches with these names. Without names, all that can run.
      *
-     * @throws IllegalArgumentException when a name is unknown
+     * @throws IllegalArgumentException when a name is unknown, or its bench lacks the peer
      */
-    static List<Bench> named(List<String> names) {
-        return names.isEmpty() ? ALL : names.stream().map(Benches::named).toList();
+    static List<Bench> named(List<String> names, boolean withPeer) {
+        if (names.isEmpty()) {
+            return ALL.stream().filter(bench -> withPeer || !bench.needsPeer()).toList();
+        }
+        List<Bench> chosen = names.stream().map(Benches::named).toList();
+        for (Bench bench : chosen) {
+            if (bench.needsPeer() && !withPeer) {
+                throw new IllegalArgumentException(
+                        "bench '" + bench.name() + "' needs --peer with the path of OpenZiti's 'ziti' program");
+            }
+        }
+        return chosen;
     }
 
     private static Bench named(String name) {

@@ -91,7 +91,7 @@ final class ClusterNetwork implements AutoCloseable {
                     (wired ? Cables.options(i, listening + i) + " " : "") + options,
                     (own, added) -> own + " " + added);
         }
-        launcher = new Launcher(given.script(), given.logs(), javaOptions, given.wrappers());
+        launcher = new Launcher(given.script(), given.logs(), javaOptions, given.wrappers(), given.environment());
         setup = new LocalNetwork(home);
         Runtime.getRuntime().addShutdownHook(stop);
         try {

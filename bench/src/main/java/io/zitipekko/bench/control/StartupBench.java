@@ -1,7 +1,6 @@
 package io.zitipekko.bench.control;
 
 import io.zitipekko.bench.Bench;
-import io.zitipekko.bench.BenchException;
 import io.zitipekko.bench.Setting;
 import io.zitipekko.bench.process.RunningProcess;
 import io.zitipekko.bench.report.Figure;
@@ -44,10 +43,7 @@ public final class StartupBench implements Bench {
                             "--once",
                             "--port-base",
                             Integer.toString(FreePorts.neighbors(PORTS)))) {
-                int code = quickstart.awaitCode();
-                if (code != 0) {
-                    throw new BenchException("quickstart exited with code " + code);
-                }
+                quickstart.awaitSuccess();
             }
             seconds.add((System.nanoTime() - began) / 1e9);
         }

@@ -16,14 +16,32 @@ import java.util.Map;
  * @param logs folder for the processes' logs
  * @param javaOptions additional JVM options by role, e.g. for a profiler
  * @param wrappers first words of a role's command, e.g. to run it in another network namespace
+ * @param environment additional variables of every role
  */
-public record Launcher(Path script, Path logs, Map<String, String> javaOptions, Map<String, List<String>> wrappers) {
+public record Launcher(
+        Path script,
+        Path logs,
+        Map<String, String> javaOptions,
+        Map<String, List<String>> wrappers,
+        Map<String, String> environment) {
     /** Environment variable with the path of the launcher. */
     public static final String SCRIPT = "ZITI_PEKKO_LAUNCHER";
 
     public Launcher {
         javaOptions = Map.copyOf(javaOptions);
         wrappers = Map.copyOf(wrappers);
+        environment = Map.copyOf(environment);
+    }
+
+    public Launcher(Path script, Path logs, Map<String, String> javaOptions) {
+        this(script, logs, javaOptions, Map.of(), Map.of());
+    }
+
+    /** A copy that also sets these variables. */
+    public Launcher with(Map<String, String> variables) {
+        Map<String, String> all = new HashMap<>(environment);
+        all.putAll(variables);
+        return new Launcher(script, logs, javaOptions, wrappers, all);
     }
 
     /** A copy that starts these roles with other first words. */
@@ -32,7 +50,7 @@ public record Launcher(Path script, Path logs, Map<String, String> javaOptions, 
         for (String role : roles) {
             all.put(role, wrapper);
         }
-        return new Launcher(script, logs, javaOptions, all);
+        return new Launcher(script, logs, javaOptions, all, environment);
     }
 
     /** @throws BenchException when the launcher did not start this process */
@@ -67,6 +85,7 @@ public record Launcher(Path script, Path logs, Map<String, String> javaOptions, 
         line.addAll(List.of(command));
         ProcessBuilder builder = new ProcessBuilder(line);
         builder.redirectError(ProcessBuilder.Redirect.appendTo(log(role).toFile()));
+        builder.environment().putAll(environment);
         builder.environment().put("ZITI_PEKKO_NO_BUILD", "1");
         builder.environment().merge("ZITI_PEKKO_JAVA_OPTS", javaOptions.getOrDefault(role, ""), (a, b) -> a + " " + b);
         return builder;

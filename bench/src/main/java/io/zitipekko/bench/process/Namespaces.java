@@ -1,6 +1,8 @@
 package io.zitipekko.bench.process;
 
 import io.zitipekko.bench.BenchException;
+import io.zitipekko.bench.Setting;
+import io.zitipekko.bench.Sizes;
 import io.zitipekko.bench.report.Report;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -55,27 +57,69 @@ public final class Namespaces {
         }
     }
 
-    /**
-     * Runs {@code ./ziti-pekko bench ARGUMENTS} inside, and adds its figures and failures to the report.
-     *
-     * @param home its home directory, where tunnelers keep their state
-     */
-    public static void run(Launcher launcher, Path home, List<String> arguments, Report report)
-            throws IOException, InterruptedException {
+    /** Whether this process is inside, or may make namespaces. */
+    public static boolean areAllowed() {
+        try {
+            return isInside()
+                    || builder(List.of("true"))
+                                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                                    .start()
+                                    .onExit()
+                                    .join()
+                                    .exitValue()
+                            == 0;
+        } catch (IOException noUnshare) {
+            return false;
+        }
+    }
+
+    private static ProcessBuilder builder(List<String> command) {
         List<String> line = new ArrayList<>(List.of("unshare", "--net", "--mount"));
         if (!"root".equals(System.getProperty("user.name"))) {
             line.add("--map-root-user");
         }
-        line.addAll(List.of("sh", "-c", INIT, "sh", launcher.script().toString(), "bench", "--json"));
-        launcher.javaOptions().forEach((role, options) -> line.add("--java-opts=" + role + "=" + options));
-        line.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.INHERIT);
+        line.addAll(List.of("sh", "-c", INIT, "sh"));
+        line.addAll(command);
+        ProcessBuilder builder = new ProcessBuilder(line);
+        builder.environment().merge("PATH", "/usr/sbin:/sbin", (path, more) -> path + ":" + more);
+        return builder;
+    }
+
+    private static List<String> command(String bench, Setting setting, Path home) {
+        Sizes sizes = setting.sizes();
+        List<String> line = new ArrayList<>(List.of(
+                setting.launcher().script().toString(),
+                "bench",
+                bench,
+                "--json",
+                "--home=" + home,
+                "--rounds=" + sizes.rounds(),
+                "--seconds=" + sizes.round().toMillis() / 1e3,
+                "--warmup=" + sizes.warmup().toMillis() / 1e3,
+                "--bytes=" + sizes.bytes(),
+                "--writes=" + sizes.writes(),
+                "--circuits=" + sizes.circuits()));
+        setting.launcher().javaOptions().forEach((role, options) -> line.add("--java-opts=" + role + "=" + options));
+        setting.parts().forEach(part -> line.add("--parts=" + part));
+        setting.peer().ifPresent(program -> line.add("--peer=" + program));
+        return line;
+    }
+
+    /** Runs a bench inside with the same options, and adds its figures and failures to the report. */
+    public static void run(String bench, Setting setting) throws IOException, InterruptedException {
+        if (!areAllowed()) {
+            throw new BenchException(
+                    "no network and mount namespace can be made here (expected: Linux with 'unshare' and 'ip', and root or user namespaces)");
+        }
+        // Tunnelers keep their state in the home directory.
+        Path home = setting.folder().resolve(bench);
+        Report report = setting.report();
+        ProcessBuilder builder = builder(command(bench, setting, home)).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy|XDG_.*|STATE_DIRECTORY"));
         builder.environment().put(OUTSIDE, String.join(" ", own()));
         builder.environment().put("HOME", Files.createDirectories(home).toString());
         builder.environment().put("XDG_STATE_HOME", home.toString());
         builder.environment().put("ZITI_PEKKO_NO_BUILD", "1");
-        builder.environment().merge("PATH", "/usr/sbin:/sbin", (path, more) -> path + ":" + more);
         Process inside = builder.start();
         Thread stop = new Thread(() -> stop(inside), "stop-namespaces");
         Runtime.getRuntime().addShutdownHook(stop);
@@ -84,7 +128,7 @@ public final class Namespaces {
                 report.addLine(figure);
             }
             if (inside.waitFor() != 0 && report.complete()) {
-                throw new BenchException("it did not start in its namespaces (expected: root, or user namespaces)");
+                throw new BenchException("it did not start in its namespaces");
             }
         } finally {
             stop(inside);

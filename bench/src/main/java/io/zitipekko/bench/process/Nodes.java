@@ -7,6 +7,9 @@ import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.transport.address.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -153,6 +156,23 @@ public sealed class Nodes implements AutoCloseable permits BenchNetwork, PeerNet
         return started;
     }
 
+    /**
+     * Kills all nodes, starts the controller and then the routers, and waits until they are linked.
+     *
+     * @return the seconds from the controller's start to its first answer
+     */
+    public double restart() {
+        routers.forEach(RunningProcess::kill);
+        long started = restartController();
+        awaitController();
+        double seconds = (System.nanoTime() - started) / 1e9;
+        restartRouters(0);
+        // OpenZiti answers before it has a Raft leader, and may have lost the session.
+        LocalNetwork.awaitUntil("the administrator is logged in", () -> succeeds(() -> setup.login(USER, password)));
+        awaitMesh();
+        return seconds;
+    }
+
     /** Enrolls and starts routers until there are {@code count}, at most twelve. Waits until all accept circuits. */
     public void growTo(int count) {
         for (int i = routers.size(); i < count; i++) {
@@ -188,14 +208,27 @@ public sealed class Nodes implements AutoCloseable permits BenchNetwork, PeerNet
     }
 
     private void awaitController() {
-        LocalNetwork.awaitUntil("the controller responds", () -> {
-            controller.requireAlive();
-            try {
-                return ManagementClient.fetchAuthorities(home.apiUrl()) != null;
-            } catch (ManagementException notYet) {
-                return false;
-            }
-        });
+        LocalNetwork.awaitUntil(
+                "the controller responds",
+                () -> succeeds(() -> {
+                    // Preparing TLS for each attempt would take CPU time from the start that is being measured.
+                    new Socket(InetAddress.getLoopbackAddress(), home.controllerPort(0)).close();
+                    return ManagementClient.fetchAuthorities(home.apiUrl());
+                }));
+    }
+
+    private interface Request {
+        Object send() throws IOException;
+    }
+
+    private boolean succeeds(Request request) {
+        controller.requireAlive();
+        try {
+            request.send();
+            return true;
+        } catch (IOException | ManagementException notYet) {
+            return false;
+        }
     }
 
     /** Waits until all routers are online and linked with each other. */

@@ -6,16 +6,15 @@ import io.zitipekko.local.NetworkHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * A controller and two routers of OpenZiti's program, for comparisons. They have the CA and the controller's certificate
  * of one of our networks, and config files that differ only in paths and ports. The {@link #launcher} starts the same
- * program in the roles {@code client} and {@code host}.
+ * program.
  *
- * <p>Run OpenZiti's tunnelers only in {@link Namespaces}: they listen on all addresses, and flush the machine's DNS cache.
+ * <p>Run OpenZiti's tunnelers only in {@link Namespaces}: they listen on all addresses, and may flush the machine's DNS cache.
  */
 public final class PeerNetwork extends Nodes {
     private static final String INIT = "init";
@@ -35,15 +34,13 @@ public final class PeerNetwork extends Nodes {
     /** Starts the nodes, and waits until they are linked. The program writes only into {@code folder}. */
     public static PeerNetwork start(Path program, Nodes ours, Path folder) {
         copy(ours.home().folder().resolve("pki"), folder.resolve("pki"));
-        Launcher launcher = new Launcher(program, ours.launcher().logs().resolve("peer"), Map.of(), Map.of())
-                .within(
-                        List.of("env", "HOME=" + folder, "TMPDIR=" + folder, "ZITI_CHECK_VERSION=false"),
-                        INIT,
-                        "controller",
-                        "router-a",
-                        "router-b",
-                        "client",
-                        "host");
+        Launcher launcher = new Launcher(program, ours.launcher().logs().resolve("peer"), Map.of())
+                .with(Map.of(
+                        "HOME", folder.toString(),
+                        "TMPDIR", folder.toString(),
+                        "ZITI_CHECK_VERSION", "false",
+                        // The Go SDK runs lsb_release for each dial if it finds it, which would hide the nodes' work.
+                        "PATH", folder.resolve("no-programs").toString()));
         PeerNetwork network = new PeerNetwork(launcher, prepared(folder, 0));
         network.awaitMeshOrClose();
         return network;

@@ -70,9 +70,18 @@ public final class RunningProcess implements AutoCloseable {
 
     /** Memory of the process in RAM. */
     public long residentKib() {
+        return statusKib("VmRSS:");
+    }
+
+    /** The most memory that the process has had in RAM. */
+    public long peakResidentKib() {
+        return statusKib("VmHWM:");
+    }
+
+    private long statusKib(String field) {
         return read("status")
                 .lines()
-                .filter(line -> line.startsWith("VmRSS:"))
+                .filter(line -> line.startsWith(field))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .findFirst()
                 .orElseThrow(() -> new BenchException(role + " is gone"));
@@ -172,6 +181,14 @@ public final class RunningProcess implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BenchException("interrupted", e);
+        }
+    }
+
+    /** Waits until the process ends by itself. @throws BenchException when it has failed */
+    public void awaitSuccess() {
+        int code = awaitCode();
+        if (code != 0) {
+            throw new BenchException(role + " exited with code " + code + ": " + lastWords());
         }
     }
 

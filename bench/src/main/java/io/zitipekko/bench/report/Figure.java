@@ -13,8 +13,15 @@ import java.util.OptionalDouble;
  * @param runs one sample per round; at least one
  * @param floor limit of the machine, measured in the same run; empty when there is no meaningful limit
  * @param processes for CPU times, the median of each process's part
+ * @param peerRuns OpenZiti's samples of the same rounds; empty when it was not measured
  */
-public record Figure(String name, String unit, List<Double> runs, OptionalDouble floor, Map<String, Double> processes) {
+public record Figure(
+        String name,
+        String unit,
+        List<Double> runs,
+        OptionalDouble floor,
+        Map<String, Double> processes,
+        List<Double> peerRuns) {
     public Figure {
         if (runs.isEmpty() || runs.stream().anyMatch(run -> !Double.isFinite(run) || run < 0)) {
             throw new IllegalArgumentException(
@@ -22,10 +29,11 @@ public record Figure(String name, String unit, List<Double> runs, OptionalDouble
         }
         runs = List.copyOf(runs);
         processes = Map.copyOf(processes);
+        peerRuns = List.copyOf(peerRuns);
     }
 
     public static Figure of(String name, String unit, List<Double> runs) {
-        return new Figure(name, unit, runs, OptionalDouble.empty(), Map.of());
+        return new Figure(name, unit, runs, OptionalDouble.empty(), Map.of(), List.of());
     }
 
     public static Figure of(String name, String unit, double run) {
@@ -33,11 +41,20 @@ public record Figure(String name, String unit, List<Double> runs, OptionalDouble
     }
 
     public Figure withFloor(double newFloor) {
-        return new Figure(name, unit, runs, OptionalDouble.of(newFloor), processes);
+        return new Figure(name, unit, runs, OptionalDouble.of(newFloor), processes, peerRuns);
     }
 
     public Figure withProcesses(Map<String, Double> newProcesses) {
-        return new Figure(name, unit, runs, floor, newProcesses);
+        return new Figure(name, unit, runs, floor, newProcesses, peerRuns);
+    }
+
+    public Figure withPeer(List<Double> newPeerRuns) {
+        return new Figure(name, unit, runs, floor, processes, newPeerRuns);
+    }
+
+    /** OpenZiti's median. */
+    public OptionalDouble peer() {
+        return peerRuns.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(median(peerRuns));
     }
 
     public double median() {
@@ -52,11 +69,10 @@ public record Figure(String name, String unit, List<Double> runs, OptionalDouble
         return runs.stream().mapToDouble(Double::doubleValue).max().orElseThrow();
     }
 
-    /** The median as a multiple of the machine's limit. */
+    /** The median as a multiple of OpenZiti's, or else of the machine's limit. */
     public OptionalDouble ratio() {
-        return floor.isPresent() && floor.getAsDouble() > 0
-                ? OptionalDouble.of(median() / floor.getAsDouble())
-                : OptionalDouble.empty();
+        double base = peer().orElse(floor.orElse(0));
+        return base > 0 ? OptionalDouble.of(median() / base) : OptionalDouble.empty();
     }
 
     /**

@@ -19,12 +19,17 @@ import java.util.TreeMap;
 /** Collects the figures of a run and its failures. Prints figures as they arrive. Not thread-safe. */
 public final class Report {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String ROW = "%-36s %-8s %10s %10s %10s %5s %10s %6s";
+    private static final String PEER_ROW = "%-36s %-8s %10s %10s %6s";
+    /** A smaller difference is noise. */
+    private static final double NOISE = 0.05;
 
     private final PrintStream out;
     private final boolean json;
     private final Map<String, Figure> figures = new LinkedHashMap<>();
     private final Map<String, String> missing = new LinkedHashMap<>();
     private final Map<String, Double> earlier;
+    private String lastHeader = "";
 
     /**
      * @param json whether to print one object per line instead of the table
@@ -34,15 +39,14 @@ public final class Report {
         this.out = out;
         this.json = json;
         this.earlier = Map.copyOf(earlier);
-        if (!json) {
-            out.printf(
-                    "%-36s %-8s %10s %10s %10s %5s %10s %6s%n",
-                    "figure", "unit", "median", "min", "max", "runs", "floor", "ratio");
-        }
     }
 
     public void add(Figure figure) {
         figures.put(figure.name(), figure);
+        if (!json && !header(figure).equals(lastHeader)) {
+            lastHeader = header(figure);
+            out.println(lastHeader);
+        }
         out.println(json ? line(figure) : row(figure));
         out.flush();
     }
@@ -66,14 +70,20 @@ public final class Report {
             missing(name, line.path("error").asText());
             return;
         }
-        List<Double> samples = new ArrayList<>();
-        line.path("samples").forEach(sample -> samples.add(sample.asDouble()));
         Map<String, Double> parts = new TreeMap<>();
         line.path("processes")
                 .properties()
                 .forEach(part -> parts.put(part.getKey(), part.getValue().asDouble()));
-        Figure figure = Figure.of(name, line.path("unit").asText(), samples).withProcesses(parts);
+        Figure figure = Figure.of(name, line.path("unit").asText(), numbers(line.path("samples")))
+                .withProcesses(parts)
+                .withPeer(numbers(line.path("peerSamples")));
         add(line.hasNonNull("floor") ? figure.withFloor(line.path("floor").asDouble()) : figure);
+    }
+
+    private static List<Double> numbers(JsonNode array) {
+        List<Double> numbers = new ArrayList<>();
+        array.forEach(number -> numbers.add(number.asDouble()));
+        return numbers;
     }
 
     /** Whether the figure or its failure is recorded. */
@@ -122,28 +132,36 @@ public final class Report {
         return medians;
     }
 
+    private static String header(Figure f) {
+        return f.peer().isPresent()
+                ? String.format(PEER_ROW, "figure", "unit", "OpenZiti", "ziti-pekko", "ratio")
+                : String.format(ROW, "figure", "unit", "median", "min", "max", "runs", "floor", "ratio");
+    }
+
     private String row(Figure f) {
-        StringBuilder row = new StringBuilder(String.format(
-                Locale.ROOT,
-                "%-36s %-8s %10s %10s %10s %5d %10s %6s",
-                f.name(),
-                f.unit(),
-                number(f.median()),
-                number(f.min()),
-                number(f.max()),
-                f.runs().size(),
-                number(f.floor()),
-                number(f.ratio())));
-        Double before = earlier.get(f.name());
-        if (before != null && before != 0) {
-            double change = 100 * (f.median() / before - 1);
-            boolean better = f.largerIsBetter() == change > 0;
+        StringBuilder row = new StringBuilder();
+        if (f.peer().isPresent()) {
+            row.append(String.format(
+                    PEER_ROW, f.name(), f.unit(), number(f.peer()), number(f.median()), number(f.ratio())));
+            row.append(verdict(f, f.ratio().orElse(1)));
+        } else {
             row.append(String.format(
                     Locale.ROOT,
-                    "  was %s: %+.0f %%%s",
-                    number(before),
-                    change,
-                    Math.abs(change) < 5 ? "" : better ? " better" : " WORSE"));
+                    ROW,
+                    f.name(),
+                    f.unit(),
+                    number(f.median()),
+                    number(f.min()),
+                    number(f.max()),
+                    f.runs().size(),
+                    number(f.floor()),
+                    number(f.ratio())));
+        }
+        Double before = earlier.get(f.name());
+        if (before != null && before != 0) {
+            double multiple = f.median() / before;
+            row.append(String.format(
+                    Locale.ROOT, "  was %s: %+.0f %%%s", number(before), 100 * (multiple - 1), verdict(f, multiple)));
         }
         if (!f.processes().isEmpty()) {
             row.append("  ");
@@ -152,6 +170,14 @@ public final class Report {
                             row.append(' ').append(process).append(' ').append(number(part)));
         }
         return row.toString();
+    }
+
+    /** Whether the figure is better than another one, of which it is this multiple. */
+    private static String verdict(Figure f, double multiple) {
+        if (Math.abs(multiple - 1) < NOISE) {
+            return "";
+        }
+        return f.largerIsBetter() == multiple > 1 ? " better" : " WORSE";
     }
 
     private static String line(Figure f) {
@@ -164,6 +190,8 @@ public final class Report {
                 .put("runs", f.runs().size());
         f.runs().forEach(line.putArray("samples")::add);
         f.floor().ifPresentOrElse(floor -> line.put("floor", rounded(floor)), () -> line.putNull("floor"));
+        f.peer().ifPresent(peer -> f.peerRuns()
+                .forEach(line.put("peer", rounded(peer)).putArray("peerSamples")::add));
         f.ratio().ifPresentOrElse(ratio -> line.put("ratio", rounded(ratio)), () -> line.putNull("ratio"));
         if (!f.processes().isEmpty()) {
             ObjectNode processes = line.putObject("processes");

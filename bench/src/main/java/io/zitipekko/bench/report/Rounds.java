@@ -46,4 +46,13 @@ public final class Rounds {
     public List<Figure> figures() {
         return samples.keySet().stream().map(this::figure).toList();
     }
+
+    /** The figures that {@code peer} has too, each with the samples of both, and with a prefix before its name. */
+    public List<Figure> against(Rounds peer, String prefix) {
+        return figures().stream()
+                .filter(ours -> peer.samples.containsKey(ours.name()))
+                .map(ours -> Figure.of(prefix + ours.name(), ours.unit(), ours.runs())
+                        .withPeer(peer.figure(ours.name()).runs()))
+                .toList();
+    }
 }

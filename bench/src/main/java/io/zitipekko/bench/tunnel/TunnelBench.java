@@ -2,13 +2,10 @@ package io.zitipekko.bench.tunnel;
 
 import io.zitipekko.bench.Bench;
 import io.zitipekko.bench.Setting;
-import io.zitipekko.bench.Sizes;
 import io.zitipekko.bench.process.Namespaces;
 import io.zitipekko.bench.process.Nodes;
 import io.zitipekko.bench.process.PeerNetwork;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,13 +61,10 @@ public final class TunnelBench implements Bench {
     @Override
     public void run(Setting setting) throws IOException, InterruptedException {
         if (!Namespaces.isInside()) {
-            Path home = setting.folder().resolve("tunnel");
-            Namespaces.run(setting.launcher(), home, arguments(setting, home), setting.report());
+            Namespaces.run(name(), setting);
             return;
         }
-        // Each look-up must reach the tunneler.
-        Security.setProperty("networkaddress.cache.ttl", "0");
-        Security.setProperty("networkaddress.cache.negative.ttl", "0");
+        Tunnelers.cacheNoLookUps();
         setting.progress().say("network: controller, router-a, router-b, tunnelers");
         try (Nodes nodes = Nodes.start(setting.launcher(), setting.folder().resolve("network"));
                 Servers servers = new Servers(setting.launcher());
@@ -105,20 +99,5 @@ public final class TunnelBench implements Bench {
                     return PeerNetwork.start(program, ours, setting.folder().resolve("peer"));
                 })
                 .orElse(null);
-    }
-
-    private List<String> arguments(Setting setting, Path home) {
-        Sizes sizes = setting.sizes();
-        List<String> arguments = new ArrayList<>(List.of(
-                name(),
-                "--home=" + home,
-                "--rounds=" + sizes.rounds(),
-                "--seconds=" + sizes.round().toMillis() / 1e3,
-                "--warmup=" + sizes.warmup().toMillis() / 1e3,
-                "--writes=" + sizes.writes(),
-                "--circuits=" + sizes.circuits()));
-        setting.parts().forEach(part -> arguments.add("--parts=" + part));
-        setting.peer().ifPresent(program -> arguments.add("--peer=" + program));
-        return arguments;
     }
 }

@@ -2,51 +2,68 @@ package io.zitipekko.bench.tunnel;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.bench.process.Agent;
+import io.zitipekko.bench.process.Launcher;
 import io.zitipekko.bench.process.Nodes;
 import io.zitipekko.bench.process.RunningProcess;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.transport.address.FreePorts;
 import java.net.InetSocketAddress;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The tunnelers of one network with their services, which are encrypted end to end. They run the network's program. */
-final class Tunnelers implements AutoCloseable {
+/** The tunnelers of one network with their services, which are encrypted end to end. They run the network's program, unless {@link #startHost(Launcher)} chooses another. */
+public final class Tunnelers implements AutoCloseable {
     /** The port that each service intercepts at its name. */
     static final int PORT = 7;
 
     static final String ECHO = "echo";
+    private static final String REQUESTS = "requests";
     private static final String TCP = "iperf";
     private static final String UDP = "datagrams";
-    private static final int SERVICES = 3;
+    private static final int SERVICES = 4;
     private static final long ASK_EVERY_NANOS = 100_000_000;
 
     private final Nodes nodes;
-    private final ManagementClient management;
     private final String interceptType;
     private final String hostType;
     private final String echoConfig;
     private final List<RunningProcess> started = new ArrayList<>();
+    private Launcher launcher;
     private RunningProcess host;
     private @Nullable RunningProcess intercepting;
 
     /** Creates the identities and services, and starts {@code tunnel host}. */
-    Tunnelers(Nodes nodes, Servers servers) {
+    public Tunnelers(Nodes nodes, Servers servers) {
         this.nodes = nodes;
-        this.management = nodes.setup().management();
-        this.interceptType = management.resolve("config-types", "name:intercept.v1");
-        this.hostType = management.resolve("config-types", "name:host.v1");
+        this.launcher = nodes.launcher();
+        this.interceptType = management().resolve("config-types", "name:intercept.v1");
+        this.hostType = management().resolve("config-types", "name:host.v1");
         this.echoConfig = hostConfig(ECHO, "tcp", servers.echoPort);
         create(ECHO, "tcp", echoConfig);
+        create(REQUESTS, "tcp", hostConfig(REQUESTS, "tcp", servers.requestPort));
         create(TCP, "tcp", hostConfig(TCP, "tcp", Iperf.PORT));
         create(UDP, "udp", hostConfig(UDP, "udp", servers.counter.port()));
         nodes.setup().enrollIdentity("client", Nodes.CLIENTS);
         nodes.setup().enrollIdentity("host", Nodes.HOSTS);
         host = start("host", "host", "host");
+    }
+
+    /** Makes each look-up reach {@code tunnel run}. Call it before this JVM's first look-up. */
+    public static void cacheNoLookUps() {
+        Security.setProperty("networkaddress.cache.ttl", "0");
+        Security.setProperty("networkaddress.cache.negative.ttl", "0");
+    }
+
+    /** A restart of the nodes replaces it. */
+    private ManagementClient management() {
+        return nodes.setup().management();
     }
 
     static String hostName(String service) {
@@ -59,15 +76,15 @@ final class Tunnelers implements AutoCloseable {
                 .put("protocol", protocol)
                 .put("address", "127.0.0.1")
                 .put("port", port);
-        return management.create("configs", body).path("id").asText();
+        return management().create("configs", body).path("id").asText();
     }
 
     private void create(String service, String protocol, String hostConfig) {
-        String intercept = management
+        String intercept = management()
                 .create("configs", intercept(service, protocol))
                 .path("id")
                 .asText();
-        management.create("services", service(service, intercept, hostConfig));
+        management().create("services", service(service, intercept, hostConfig));
     }
 
     ObjectNode intercept(String service, String protocol) {
@@ -95,41 +112,46 @@ final class Tunnelers implements AutoCloseable {
         List<String> line = new ArrayList<>(List.of(
                 "tunnel", command, "-i", nodes.home().identityFile(identity).toString()));
         line.addAll(List.of(arguments));
-        RunningProcess process = nodes.launcher().start(role, line.toArray(String[]::new));
+        RunningProcess process = launcher.start(role, line.toArray(String[]::new));
         started.add(process);
         return process;
     }
 
     /** Starts {@code tunnel proxy}, and waits until it works. */
-    Route proxy(String name) {
-        int port = FreePorts.neighbors(3);
+    public Route proxy(String name) {
+        int port = FreePorts.neighbors(SERVICES);
+        Map<String, Integer> ports = Map.of(ECHO, port, REQUESTS, port + 1, TCP, port + 2, UDP, port + 3);
         RunningProcess client = start(
                 "client",
                 "client",
                 "proxy",
-                ECHO + ":" + port,
-                TCP + ":" + (port + 1),
-                UDP + ":" + (port + 2) + ":udp");
+                ports.keySet().stream()
+                        .map(service -> service + ":" + ports.get(service) + (service.equals(UDP) ? ":udp" : ""))
+                        .toArray(String[]::new));
         awaitHosted(0);
         awaitEcho(client, "127.0.0.1", port);
         return route(
                 name,
                 client,
-                new InetSocketAddress("127.0.0.1", port + 1),
-                new InetSocketAddress("127.0.0.1", port + 2));
+                service -> new InetSocketAddress("127.0.0.1", Objects.requireNonNull(ports.get(service))));
     }
 
     /** Starts {@code tunnel run} unless it runs, and waits until it works. */
-    Route run() {
+    public Route run() {
         RunningProcess client = intercepting == null ? startRun() : intercepting;
         awaitHosted(0);
         awaitEcho(client, hostName(ECHO), PORT);
-        return route(
-                "run", client, new InetSocketAddress(hostName(TCP), PORT), new InetSocketAddress(hostName(UDP), PORT));
+        return route("run", client, service -> new InetSocketAddress(hostName(service), PORT));
     }
 
-    private Route route(String name, RunningProcess client, InetSocketAddress tcp, InetSocketAddress udp) {
-        return new Route(name, tcp, udp, List.of(client, nodes.router(0), nodes.router(1), host));
+    private Route route(String name, RunningProcess client, Function<String, InetSocketAddress> address) {
+        return new Route(
+                name,
+                address.apply(ECHO),
+                address.apply(REQUESTS),
+                address.apply(TCP),
+                address.apply(UDP),
+                List.of(client, nodes.router(0), nodes.router(1), host));
     }
 
     RunningProcess startRun() {
@@ -139,6 +161,12 @@ final class Tunnelers implements AutoCloseable {
 
     void startHost() {
         host = start("host", "host", "host");
+    }
+
+    /** Starts {@code tunnel host} of this program, which later tunnelers run too. */
+    public void startHost(Launcher program) {
+        launcher = program;
+        startHost();
     }
 
     /** Waits until each service has a terminator. */
@@ -152,7 +180,7 @@ final class Tunnelers implements AutoCloseable {
     }
 
     private int terminators() {
-        return management
+        return management()
                 .list("terminators", "limit 1")
                 .at("/meta/pagination/totalCount")
                 .asInt();
@@ -166,16 +194,16 @@ final class Tunnelers implements AutoCloseable {
     }
 
     /** Stops all tunnelers, and waits until their terminators are gone. */
-    void stop() {
+    public void stop() {
         close();
         LocalNetwork.awaitUntil("no service is hosted", () -> terminators() == 0);
     }
 
-    Nodes nodes() {
+    public Nodes nodes() {
         return nodes;
     }
 
-    RunningProcess host() {
+    public RunningProcess host() {
         return host;
     }
 

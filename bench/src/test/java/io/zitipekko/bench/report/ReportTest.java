@@ -31,6 +31,7 @@ final class ReportTest {
     void takesOverTheFiguresAndFailuresOfAnotherProcess() throws IOException {
         Report inside = report(true, Map.of());
         inside.add(Figure.of("cpu", "us", List.of(3.0, 1.0, 8.0)).withFloor(2).withProcesses(Map.of("host", 1.5)));
+        inside.add(Figure.of("versus.rtt", "ms", 0.5).withPeer(List.of(1.0, 2.0)));
         inside.missing("rate", "no data has arrived");
         String lines = printed();
         out.reset();
@@ -58,6 +59,41 @@ final class ReportTest {
         assertThat(line.path("runs").asInt()).isEqualTo(3);
         assertThat(line.path("floor").asDouble()).isEqualTo(0.25);
         assertThat(line.path("ratio").asDouble()).isEqualTo(2.0);
+    }
+
+    @Test
+    void printsOneTableAgainstOpenZitiWithItsLosses() {
+        Rounds ours = new Rounds();
+        Rounds theirs = new Rounds();
+        List.of(90.0, 60.0, 75.0).forEach(sample -> ours.add("rate", "MB/s", sample));
+        List.of(10.0, 50.0, 55.0).forEach(sample -> theirs.add("rate", "MB/s", sample));
+        ours.add("memory", "MiB", 160);
+        theirs.add("memory", "MiB", 80);
+        ours.add("rtt", "ms", 1.02);
+        theirs.add("rtt", "ms", 1);
+        ours.add("cpu", "ms", 1);
+        theirs.add("cpu", "ms", 0);
+        ours.add("only-ours", "s", 1);
+
+        ours.against(theirs, "versus.").forEach(report(false, Map.of())::add);
+
+        assertThat(printed().replaceAll(" +", " ").lines())
+                .containsExactly(
+                        "figure unit OpenZiti ziti-pekko ratio",
+                        "versus.rate MB/s 50.0 75.0 1.500 better",
+                        "versus.memory MiB 80.0 160 2.000 WORSE",
+                        "versus.rtt ms 1.000 1.020 1.020",
+                        "versus.cpu ms 0.000 1.000 -");
+    }
+
+    @Test
+    void writesOpenZitisFigureIntoTheSameJsonObject() throws IOException {
+        report(true, Map.of()).add(Figure.of("versus.rtt", "ms", 0.5).withPeer(List.of(1.0, 9.0, 2.0)));
+
+        JsonNode line = new ObjectMapper().readTree(printed());
+        assertThat(line.path("peer").asDouble()).isEqualTo(2.0);
+        assertThat(line.path("peerSamples")).hasSize(3);
+        assertThat(line.path("ratio").asDouble()).isEqualTo(0.25);
     }
 
     @Test

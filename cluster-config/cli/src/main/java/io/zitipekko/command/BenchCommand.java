@@ -16,8 +16,9 @@ import picocli.CommandLine.Parameters;
         description = "Run performance benchmarks on this machine.",
         footer = {"", "The first run builds the benchmarks. After that, this help also lists their options."})
 public final class BenchCommand implements Runnable {
-    public static final String BENCHES = "startup, throughput, rtt, dial, login, memory, bind, write, list, revocation,"
-            + " crowd, restart, scale, slow-reader, fleet, delay, tunnel, cluster, faults (default: all)";
+    public static final String BENCHES =
+            "startup, cli, footprint, throughput, rtt, dial, login, memory, bind, write, list, revocation,"
+                    + " crowd, restart, scale, slow-reader, fleet, delay, tunnel, versus, cluster, faults (default: all)";
 
     @Parameters(arity = "0..*", paramLabel = "BENCH", description = "Benchmarks to run: " + BENCHES + ".")
     List<String> names = List.of();
