@@ -65,6 +65,7 @@ libraries() { ldd "$@" 2>/dev/null | sed -n 's/.*=> \(\/.*\) (0x.*/\1/p' | sort 
 c_library() { find "$1" -name '*.so' -exec grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -uV | tail -n 1 | sed 's/GLIBC_//'; }
 
 . "$packaging/jvm-options.sh"
+. "$packaging/training.sh"
 . "$packaging/jdk.sh"
 . "$packaging/tree.sh"
 tree=$work/$name-$version

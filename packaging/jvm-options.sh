@@ -1,39 +1,152 @@
-# shellcheck shell=sh
-# Options of the Java virtual machine for each start of the program. The scripts of the source tree and of the packages include this file.
+# shellcheck shell=sh disable=SC2034 # The callers use the variables.
+# The JVM's options for each start of the program. The launchers of the source tree and of the packages include this file.
+# docs/internals/decisions/0007-jvm-options.md has the reasons. The functions set variables, because a subshell would slow every command.
 
-# $1: version of Java, $2: the program's command. Prints the options, separated by spaces.
-jvm_options() {
-  printf '%s ' -XX:+UseG1GC -Xms64m "-Xmx${ZITI_PEKKO_HEAP:-1g}" -XX:+ExitOnOutOfMemoryError -Djna.nosys=true -Dfile.encoding=UTF-8
-  # An idle node gives memory back to the system only after such a collection.
-  printf '%s ' -XX:G1PeriodicGCInterval=300000
-  # With less inlining than its default the JVM is done with compiling much sooner (docs/internals/decisions/0007-jvm-options.md). A controller does many different things.
-  case "$2" in
-    controller) printf '%s ' -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 ;;
-    *) printf '%s ' -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 ;;
+# Sets 'role' from the program's arguments. Each role has its own options and class archive. Any command works in any role.
+choose_role() {
+  case "${1:-} ${2:-}" in
+    'controller '* | 'run controller' | 'server '* | 'quickstart '* | 'edge quickstart' | 'run quickstart') role=controller ;;
+    'router '* | 'run router') role=router ;;
+    'tunnel status') role='command' ;;
+    'proxy '* | 'host '* | 'tunnel '* | 'up '* | 'exec '* | 'ping '* | 'edge traceroute' | 'ops verify') role=tunneler ;;
+    # With an identity, these log in as an application does.
+    'explain '* | 'status '*) case " $*" in *' -i'* | *' --identity'*) role=tunneler ;; *) role='command' ;; esac ;;
+    *) role='command' ;;
   esac
-  # Newer JVMs would have a console where there is no terminal, and passwords be asked for that stand in standard input.
-  [ "$1" -lt 22 ] || printf '%s ' --enable-native-access=ALL-UNNAMED -Djdk.console=java.base
-  # Pekko still asks Unsafe for field offsets; newer JDKs would say so at every start.
-  [ "$1" -lt 23 ] || printf '%s ' --sun-misc-unsafe-memory-access=allow
-  # A start without the archive is slower, and has nothing to report.
-  if [ "$1" -lt 25 ]; then printf '%s ' -Xlog:cds=off -Xlog:cds+dynamic=off; else printf '%s ' '-Xlog:aot*=off'; fi
+  case "$*" in 'exec '*) ;; *' --help' | *' -h') role='command' ;; esac
 }
 
-# The archive has classes, parsed and verified. From Java 25 on it also tells the compilers how their methods were used, so that nodes do more in their
-# first minute. Prints one option.
-# $1: 'make' or 'use', $2: version of Java, $3: the archive
-archive_option() {
+# Sets 'options', separated by spaces.
+jvm_options() { # JAVA-VERSION ROLE
+  options='-XX:+ExitOnOutOfMemoryError -Djna.nosys=true -Dfile.encoding=UTF-8'
+  add_compiler_options "$@"
+  add_memory_options "$@"
+  # Newer JVMs would have a console where there is no terminal, and passwords be asked for that stand in standard input.
+  [ "$1" -lt 22 ] || add --enable-native-access=ALL-UNNAMED -Djdk.console=java.base
+  # Pekko still asks Unsafe for field offsets; newer JDKs would say so at every start.
+  [ "$1" -lt 23 ] || add --sun-misc-unsafe-memory-access=allow
+  # A start without the archive is slower, and has nothing to report.
+  if [ "$1" -lt 25 ]; then add -Xlog:cds=off -Xlog:cds+dynamic=off; else add '-Xlog:aot*=off'; fi
+}
+
+add() { options="$options $*"; }
+
+# The JIT's options. The training run uses them, too.
+add_compiler_options() { # JAVA-VERSION ROLE
+  case $2 in
+    # It ends before optimized code would pay off.
+    command)
+      add -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData
+      [ "$1" -lt 25 ] || add -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining ;;
+    # With less inlining than its default, the JVM is done with compiling much sooner. A controller runs the most varied code.
+    controller) add -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 ;;
+    *) add -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 ;;
+  esac
+}
+
+add_memory_options() { # JAVA-VERSION ROLE
+  choose_heap "$2"
+  add "-Xmx$heap"
+  # The JVM refuses to start with two collectors.
+  case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${ZITI_PEKKO_JAVA_OPTS:-}" in
+    *+UseParallelGC* | *+UseZGC* | *+UseShenandoahGC* | *+UseEpsilonGC*) collector=other ;;
+    *+UseSerialGC*) collector=serial ;;
+    *+UseG1GC*) collector=g1 ;;
+    # The serial collector is the smallest and cheapest, but its pauses grow with the live data.
+    *) case $2:$((heap_mib > 1024)) in command:* | router:0 | tunneler:0) collector=serial ;; *) collector=g1 ;; esac ;;
+  esac
+  case $collector:$2 in
+    serial:command) add -XX:+UseSerialGC -Xms32m -Xmn16m ;;
+    serial:*)
+      add -XX:+UseSerialGC -Xms24m -XX:NewSize=12m "-XX:MaxNewSize=$((heap_mib < 96 ? 12 : heap_mib / 8))m" -XX:SurvivorRatio=4
+      add -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps -Dziti.heap.trim=true ;;
+    # An idle node returns memory only after such a periodic collection.
+    g1:*) add -XX:+UseG1GC -Xms32m -XX:G1PeriodicGCInterval=300000 ;;
+  esac
+  # The C library keeps what the compilers have freed.
+  [ "$2" = command ] || [ "$1" -lt 22 ] || add -XX:TrimNativeHeapInterval=2000 -Xlog:trimnative=off
+}
+
+# Sets 'heap' as the JVM reads it, and 'heap_mib'.
+choose_heap() { # ROLE
+  heap=${ZITI_PEKKO_HEAP:-}
+  for word in ${ZITI_PEKKO_JAVA_OPTS:-}; do
+    case $word in -Xmx*) heap=${word#-Xmx} ;; esac
+  done
+  if [ -z "$heap" ]; then
+    heap_mib=1024
+    case $1 in controller | router | tunneler) fit_heap "$1" '' ;; esac
+    heap=${heap_mib}m
+    return
+  fi
+  case ${heap%[kKmMgGtT]} in
+    # The JVM says what is wrong with it.
+    '' | 0* | *[!0-9]*) heap_mib=1024 ;;
+    *) case $heap in
+      *[kK]) heap_mib=$((${heap%?} >> 10)) ;;
+      *[mM]) heap_mib=${heap%?} ;;
+      *[gG]) heap_mib=$((${heap%?} << 10)) ;;
+      *[tT]) heap_mib=$((${heap%?} << 20)) ;;
+      *) heap_mib=$((heap >> 20)) ;;
+    esac ;;
+  esac
+}
+
+# Sets 'heap_mib' from the memory of the container or machine, if Linux tells it.
+fit_heap() { # ROLE ROOT-OF-FILE-SYSTEM
+  { read -r _ machine _ <"$2/proc/meminfo"; } 2>/dev/null || return 0
+  machine=$((machine >> 10))
+  memory=$machine
+  apply_cgroup_limits "$2"
+  # The JVM takes 128 MiB, and TLS connections take as much again as the heap. With 1.5 GiB the model comes first.
+  heap_mib=$(((memory - 128) / 2))
+  [ "$memory" -lt 1536 ] || [ $heap_mib -gt 1024 ] || heap_mib=1024
+  if [ "$memory" = "$machine" ]; then
+    # Other programs need the machine, too. With few cores, a router moves too little data to need more than 1 GiB.
+    share=1024
+    if [ "$1" = controller ] || { [ "$1" = router ] && [ -d "$2/sys/devices/system/cpu/cpu7" ]; }; then
+      share=$((machine > 4096 ? machine / 4 : 1024))
+    fi
+    heap_mib=$((heap_mib < share ? heap_mib : share))
+  fi
+  # From 32 GiB on, references are twice as long, and the archive does not fit.
+  heap_mib=$((heap_mib < 64 ? 64 : heap_mib > 30720 ? 30720 : heap_mib))
+}
+
+# Lowers 'memory' to the limits of this process's cgroup and its ancestors. A container sees its own cgroup as the root.
+apply_cgroup_limits() { # ROOT-OF-FILE-SYSTEM
+  [ -r "$1/proc/self/cgroup" ] || return 0
+  while IFS=: read -r _ controllers group; do
+    case ,$controllers, in
+      ,,) mount=$1/sys/fs/cgroup file=memory.max ;;
+      *,memory,*) mount=$1/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
+      *) continue ;;
+    esac
+    while :; do
+      if [ -r "$mount$group/$file" ] && read -r limit <"$mount$group/$file"; then
+        case $limit in '' | *[!0-9]*) ;; *) memory=$((limit >> 20 < memory ? limit >> 20 : memory)) ;; esac
+      fi
+      case $group in */*) group=${group%/*} ;; *) break ;; esac
+    done
+  done <"$1/proc/self/cgroup"
+}
+
+# An archive has a role's classes, parsed and verified. From Java 25 on it also has method profiles for the JIT. Sets 'archive_option'.
+choose_archive_option() { # make|use JAVA-VERSION FILE
   case "$1$(($2 >= 25))" in
-    make0) printf %s "-XX:ArchiveClassesAtExit=$3" ;;
-    make1) printf %s "-XX:AOTCacheOutput=$3" ;;
-    use0) printf %s "-XX:SharedArchiveFile=$3" ;;
-    use1) printf %s "-XX:AOTCache=$3" ;;
+    make0) archive_option=-XX:ArchiveClassesAtExit=$3 ;;
+    make1) archive_option=-XX:AOTCacheOutput=$3 ;;
+    use0) archive_option=-XX:SharedArchiveFile=$3 ;;
+    use1) archive_option=-XX:AOTCache=$3 ;;
   esac
 }
 
 # Where no locale is set (containers, cron, 'su -'), the JVM would lose every letter of an argument or a path that is not ASCII.
 set_locale() {
-  case "$(locale charmap 2>/dev/null || true)" in
-    '' | ANSI_X3.4* | US-ASCII | ASCII | 646) export LC_ALL=C.UTF-8 ;;
+  case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
+    C.UTF-8) ;;
+    C | POSIX) export LC_ALL=C.UTF-8 ;;
+    # It may not be installed.
+    *) case "$(locale charmap 2>/dev/null || true)" in '' | ANSI_X3.4* | US-ASCII | ASCII | 646) export LC_ALL=C.UTF-8 ;; esac ;;
   esac
 }

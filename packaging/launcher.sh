@@ -16,7 +16,7 @@ home=$(cd "${program%/*}/.." && pwd -P)
 . "$home/lib/jvm-options.sh"
 set_locale
 
-# Before Java 25 the archive of classes is valid for jars with the paths that they had when it was made. By this descriptor they have the same paths
+# Before Java 25 a class archive is valid for jars with the paths that they had when it was made. By this descriptor they have the same paths
 # wherever the package lies.
 lib=$home/lib
 if [ $java -lt 25 ] && [ -d /proc/self/fd ]; then
@@ -27,11 +27,10 @@ classpath=
 while read -r jar; do
   classpath=$classpath${classpath:+:}$lib/$jar
 done <"$home/lib/classpath"
-options=$(jvm_options $java "${1:-}")
-set -- -cp "$classpath" @main@ "$@"
+choose_role "$@"
+jvm_options $java "$role"
+archive_option=
+[ ! -f "$home/lib/$role.jsa" ] || choose_archive_option use $java "$home/lib/$role.jsa"
 # shellcheck disable=SC2086
-set -- ${ZITI_PEKKO_JAVA_OPTS:-} "$@"
-# The build makes the archive by a run without one.
-[ ! -f "$home/lib/classes.jsa" ] || set -- "$(archive_option use $java "$home/lib/classes.jsa")" "$@"
-# shellcheck disable=SC2086
-exec "$home/runtime/bin/java" $options "-Dziti.program=$typed" "-Dziti.launcher=$home/bin/@name@" "$@"
+exec "$home/runtime/bin/java" $options "-Dziti.program=$typed" "-Dziti.launcher=$home/bin/@name@" ${archive_option:+"$archive_option"} \
+  ${ZITI_PEKKO_JAVA_OPTS:-} -cp "$classpath" @main@ "$@"

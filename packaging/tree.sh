@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # packaging/build.sh sets the variables.
-# The files that all packages have, below $tree: launcher, libraries, Java runtime, archive of classes, manual, completion, docs.
+# The files that all packages have, below $tree: launcher, libraries, Java runtime, class archives, manual, completion, docs.
 
 make_tree() {
   say "copying libraries and creating a Java runtime …"
@@ -16,7 +16,7 @@ make_tree() {
   make_manual
   cp -R "$packaging/grafana" "$packaging/prometheus" "$tree/share"
   aged "$tree"
-  make_archive_of_classes
+  make_class_archives
 }
 
 make_runtime() {
@@ -27,7 +27,7 @@ make_runtime() {
   "$jdk/bin/jlink" --add-modules java.base,java.instrument,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver \
     --add-modules jdk.unsupported,jdk.crypto.ec,jdk.net,jdk.management,jdk.charsets,jdk.zipfs,jdk.jfr,jdk.jcmd \
     --strip-java-debug-attributes --no-header-files --no-man-pages --compress="$compress" --output "$tree/runtime"
-  # From Java 25 on one archive has the classes of the JDK and of the program.
+  # From Java 25 on each archive has the classes of the JDK and of the program.
   [ "$java_version" -ge 25 ] || "$tree/runtime/bin/java" -Xshare:dump -Xlog:disable -Xlog:all=error:stderr >/dev/null
 }
 
@@ -35,21 +35,22 @@ make_manual() {
   "$jdk/bin/java" "-Dziti.launcher=$tree/bin/$name" -cp "$tree/lib/*" "$packaging/CommandLineManual.java" "$main" "$version" "$(date -u -d "@$epoch" +%F)" "$tree/share"
 }
 
-# What one run of all parts has loaded. The JVM writes this file alone anew each time.
-make_archive_of_classes() {
-  say "creating the class archive for faster startup …"
-  local try
+# These files alone differ from one build to the next.
+make_class_archives() {
+  say "creating the class archives for faster startup …"
+  local try lib=$tree/lib classpath
+  # The same class path as the launcher's.
+  [ "$java_version" -ge 25 ] || [ ! -d /proc/self/fd ] || lib=/proc/self/fd/9
+  classpath=$(sed "s:^:$lib/:" "$tree/lib/classpath" | paste -sd :)
   for try in 1 2; do
-    # The path of the archive is relative, because these options are separated by spaces.
-    if (cd "$work" && ZITI_PEKKO_JAVA_OPTS=$(archive_option make "$java_version" classes.jsa) "$tree/bin/$name" quickstart --once --training-run --port-base 0 --home network) >"$work/log" 2>&1 \
-      && [ -f "$work/classes.jsa" ]; then
-      mv "$work/classes.jsa" "$tree/lib"
-      touch -d "@$epoch" "$tree/lib/classes.jsa" "$tree/lib"
+    # shellcheck disable=SC2094 # A folder.
+    if TMPDIR=$work train "$tree/runtime/bin/java" "$java_version" "$classpath" "$tree/lib" 9<"$tree/lib"; then
+      chmod 644 "$tree"/lib/*.jsa
+      touch -d "@$epoch" "$tree"/lib/*.jsa "$tree/lib"
       return
     fi
-    rm -rf "$work/network" "$work/classes.jsa"
-    say "try $try failed: $(tail -n 1 "$work/log")"
+    say "try $try failed"
   done
   "$tree/bin/$name" --version >"$work/log" 2>&1 || die "the packaged program does not start: $(tail -n 1 "$work/log")"
-  say "warning: these packages have no class archive, so their commands start slower. Build them again when the machine is less busy"
+  say "warning: these packages have no class archives, so their commands start slower. Build them again when the machine is less busy"
 }

@@ -15,7 +15,7 @@ services:
     security_opt: [ "no-new-privileges:true" ]
     environment:
       ZITI_PEKKO_ADDRESS: ${ZITI_PEKKO_HOST:-localhost}:1280
-      ZITI_PEKKO_HEAP: ${ZITI_PEKKO_HEAP:-1g}
+      ZITI_PEKKO_HEAP: ${ZITI_PEKKO_HEAP:-}
       ZITI_PEKKO_LOG: ${ZITI_PEKKO_LOG:-INFO}
       ZITI_PEKKO_LOG_FORMAT: ${ZITI_PEKKO_LOG_FORMAT:-}
       ZITI_PEKKO_PASSWORD: /run/secrets/admin
@@ -56,7 +56,7 @@ services:
     environment:
       ZITI_PEKKO_ADDRESS: ${ZITI_PEKKO_HOST:-localhost}:3022
       ZITI_PEKKO_CONTROLLER: ${ZITI_PEKKO_HOST:-localhost}:1280
-      ZITI_PEKKO_HEAP: ${ZITI_PEKKO_HEAP:-1g}
+      ZITI_PEKKO_HEAP: ${ZITI_PEKKO_HEAP:-}
       ZITI_PEKKO_LOG: ${ZITI_PEKKO_LOG:-INFO}
       ZITI_PEKKO_LOG_FORMAT: ${ZITI_PEKKO_LOG_FORMAT:-}
     volumes: [ "router:/var/lib/@name@" ]

@@ -47,10 +47,11 @@ controller:
   storage: 2Gi
   # If empty, the cluster's default. It cannot be changed later.
   storageClass: ""
-  # Size of the Java heap. The memory limit must be twice as high, plus 500 MiB: TLS connections use memory outside the heap.
-  heap: 1g
+  # Size of the Java heap, such as 2g. If empty, about half of the memory limit: TLS connections use memory outside the heap.
+  heap: ""
   resources:
-    requests: { cpu: 250m, memory: 1Gi }
+    # Add 5 MiB for every 1,000 identities.
+    requests: { cpu: 250m, memory: 384Mi }
     limits: { memory: 2560Mi }
   nodeSelector: {}
   tolerations: []
@@ -74,9 +75,9 @@ router:
     annotations: {}
   storage: 100Mi
   storageClass: ""
-  heap: 1g
+  heap: ""
   resources:
-    requests: { cpu: 250m, memory: 1Gi }
+    requests: { cpu: 250m, memory: 256Mi }
     limits: { memory: 2560Mi }
   nodeSelector: {}
   tolerations: []
@@ -96,9 +97,9 @@ tunneler:
   tokenSecret: ""
   storage: 100Mi
   storageClass: ""
-  heap: 256m
+  heap: ""
   resources:
-    requests: { cpu: 100m, memory: 384Mi }
+    requests: { cpu: 100m, memory: 192Mi }
     limits: { memory: 768Mi }
   nodeSelector: {}
   tolerations: []

@@ -39,7 +39,7 @@ spec:
           {{- include "image" . | nindent 10 }}
           args: [ tunnel, host, --identity-dir, {{ $home }}/identities ]
           env:
-            - { name: ZITI_PEKKO_HEAP, value: {{ $own.heap | default "256m" | quote }} }
+            - { name: ZITI_PEKKO_HEAP, value: {{ $own.heap | default "" | quote }} }
             {{- with $own.env }}{{ toYaml . | nindent 12 }}{{ end }}
           resources: {{ toJson ($own.resources | default dict) }}
           volumeMounts:

@@ -14,7 +14,7 @@ public final class Launcher {
         return ProgramName.typed();
     }
 
-    /** Returns the path of the package's script. Empty in a source tree, where processes start with the class path of this one. */
+    /** Returns the path of the package's script. Empty in a source tree. */
     public static Optional<String> packaged() {
         return Optional.ofNullable(System.getProperty(SCRIPT));
     }

@@ -109,6 +109,15 @@ public final class Main {
     }
 
     public static void main(String[] args) {
+        HeapTrimmer.startIfWanted();
+        int code = run(args);
+        if (code != 0) {
+            System.exit(code);
+        }
+    }
+
+    /** Runs one command, and returns its exit code. */
+    public static int run(String... args) {
         // Our listeners read the client's wish for a host themselves. The JDK would refuse the whole connection if the
         // name has an underscore, as names of containers often have.
         if (System.getProperty(SERVER_EXTENSIONS) == null) {
@@ -135,10 +144,7 @@ public final class Main {
         if (usesProxyOfEnvironment(args)) {
             EnvironmentProxy.install(System.getenv());
         }
-        int code = commandLineFor(args).execute(args);
-        if (code != 0) {
-            System.exit(code);
-        }
+        return commandLineFor(args).execute(args);
     }
 
     /**

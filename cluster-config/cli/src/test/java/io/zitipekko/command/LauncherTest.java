@@ -21,7 +21,8 @@ class LauncherTest {
 
     @BeforeEach
     void sourceTree() throws IOException {
-        for (String file : List.of("ziti-pekko", "packaging/jvm-options.sh", "packaging/maven/program.sh")) {
+        for (String file : List.of(
+                "ziti-pekko", "packaging/jvm-options.sh", "packaging/training.sh", "packaging/maven/program.sh")) {
             Path copy = folder.resolve("tree").resolve(file);
             Files.createDirectories(copy.getParent());
             Files.copy(TREE.resolve(file), copy);
@@ -34,6 +35,7 @@ class LauncherTest {
                 "actors/model",
                 "actors/fleet",
                 "actors/controller",
+                "actors/tunneler",
                 "actors/router",
                 "api",
                 "sdk",
@@ -55,7 +57,8 @@ class LauncherTest {
                 """
                 for option; do
                   case $option in
-                    -XX:ArchiveClassesAtExit=*) echo classes >"${option#*=}"; echo archive >>"$CALLS"; exit ;;
+                    -XX:ArchiveClassesAtExit=*) echo classes >"${option#*=}"; exit ;;
+                    network) echo archive >>"$CALLS"; exit "$(cat "$CALLS.status" 2>/dev/null || echo 0)" ;;
                     -XX:SharedArchiveFile=*) echo quick >>"$CALLS"; exit ;;
                   esac
                 done
@@ -103,6 +106,16 @@ class LauncherTest {
                 .containsExactly("build", "archive", "quick", "archive", "quick");
     }
 
+    @Test
+    void aFailedTrainingIsNotRepeatedAndLeavesNothingBehind() throws Exception {
+        Files.writeString(folder.resolve("calls.status"), "1");
+
+        assertThat(start().waitFor()).isZero();
+        assertThat(start().waitFor()).isZero();
+        assertThat(Files.readAllLines(folder.resolve("calls"))).containsExactly("build", "archive", "slow", "slow");
+        assertThat(folder.resolve("tmp")).isEmptyDirectory();
+    }
+
     private Process start() throws IOException {
         ProcessBuilder start = new ProcessBuilder(
                         "bash", folder.resolve("tree/ziti-pekko").toString(), "version")
@@ -111,6 +124,7 @@ class LauncherTest {
         start.environment()
                 .putAll(Map.of(
                         "CALLS", folder.resolve("calls").toString(),
+                        "TMPDIR", Files.createDirectories(folder.resolve("tmp")).toString(),
                         "JAVA_HOME", folder.resolve("jdk").toString(),
                         "PATH", folder + ":" + System.getenv("PATH")));
         start.environment().remove("ZITI_PEKKO_NO_BUILD");

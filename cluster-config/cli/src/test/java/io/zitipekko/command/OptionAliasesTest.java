@@ -22,8 +22,7 @@ final class OptionAliasesTest {
         "fabric fleet create west,             --until,       =1h, --expires,      1h",
         "fabric fleet update west,             --until,       =2h, --expires,      2h",
         "fabric fleet token west,              --new,         ,    --rotate,       true",
-        "controller edge reset-password c.yml, --without-app, ,    --remove-mfa,   true",
-        "quickstart,                           --rehearse,    ,    --training-run, true"
+        "controller edge reset-password c.yml, --without-app, ,    --remove-mfa,   true"
     })
     void aFormerNameSetsTheOptionAndStaysOutOfTheHelp(
             String words, String former, String argument, String name, String value) {

@@ -27,6 +27,7 @@ class BuildScriptsTest {
                         "packaging/jdk.sh",
                         "packaging/tree.sh",
                         "packaging/jvm-options.sh",
+                        "packaging/training.sh",
                         "packaging/maven/address.sh");
         tree.write("bin/uname", "#!/bin/sh\necho x86_64\n");
     }
@@ -95,8 +96,10 @@ class BuildScriptsTest {
 
     private Result classArchiveWith(String program) throws Exception {
         tree.write("bin/program", "#!/bin/sh\n" + program + "\n");
-        return tree.attempt(". packaging/jvm-options.sh; . packaging/tree.sh\n"
-                + "work=$PWD tree=$PWD name=program java_version=25 make_archive_of_classes");
+        tree.write("runtime/bin/java", "#!/bin/sh\nexit 1\n");
+        tree.write("lib/classpath", "program.jar\n");
+        return tree.attempt(". packaging/jvm-options.sh; . packaging/training.sh; . packaging/tree.sh\n"
+                + "work=$PWD tree=$PWD name=program java_version=25 epoch=0 make_class_archives");
     }
 
     @Test

@@ -17,15 +17,8 @@ import java.util.concurrent.TimeUnit;
 /** The nodes of a network as processes of their own, with the program and the JVM of this process. Thread-safe. */
 final class NodeProcesses implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 9;
-    /** Options of this JVM that a node needs, too: the archive of classes, and what newer JDKs ask for. */
-    private static final List<String> INHERITED = List.of(
-            "-XX:SharedArchiveFile",
-            "-XX:AOTCache=",
-            "-Xlog:cds",
-            "-Xlog:aot",
-            "-Djna.",
-            "--enable-native-access",
-            "--sun-misc-unsafe");
+    /** Options of this JVM that a node needs, too, if no launcher starts it. */
+    private static final List<String> INHERITED = List.of("-Djna.", "--enable-native-access", "--sun-misc-unsafe");
 
     /** Seven processes start at once here, and none of them has to be fast. */
     private static final List<String> SMALL =
@@ -49,8 +42,7 @@ final class NodeProcesses implements AutoCloseable {
             // Nobody would end this process.
             throw new NodeException("node " + name + " was not started, because the network is stopping");
         }
-        List<String> line =
-                new ArrayList<>(Launcher.packaged().map(List::of).orElseGet(NodeProcesses::withOwnClassPath));
+        List<String> line = new ArrayList<>(Launcher.script().map(List::of).orElseGet(NodeProcesses::withOwnClassPath));
         line.addAll(List.of(command));
         try {
             Files.createDirectories(logs);
@@ -60,8 +52,9 @@ final class NodeProcesses implements AutoCloseable {
             // Quickstart hides the lines of its own nodes. These have a file each.
             builder.environment().putIfAbsent("ZITI_PEKKO_LOG", "INFO");
             builder.environment().put(ProcessLog.FORMAT, ProcessLog.format().name());
-            // For a package's launcher, whose own options come first.
-            builder.environment().put("ZITI_PEKKO_JAVA_OPTS", "-XX:-UseG1GC " + String.join(" ", SMALL));
+            // For the launcher, which picks the node's class archive.
+            builder.environment().put("ZITI_PEKKO_JAVA_OPTS", String.join(" ", SMALL));
+            builder.environment().put("ZITI_PEKKO_NO_BUILD", "1");
             running.put(name, builder.start());
         } catch (IOException e) {
             throw new NodeException("node " + name + " cannot be started: " + Explanation.of(e), e);

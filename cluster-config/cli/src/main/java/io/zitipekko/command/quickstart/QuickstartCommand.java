@@ -1,7 +1,6 @@
 package io.zitipekko.command.quickstart;
 
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.WithoutLogin;
@@ -100,13 +99,6 @@ public final class QuickstartCommand implements Callable<Integer> {
             names = {"--once", "--configure-and-exit"},
             description = "Exit after the round trip, with exit code 0 if all checks passed.")
     boolean once;
-
-    @Formerly("--rehearse")
-    @Option(
-            names = "--training-run",
-            hidden = true,
-            description = "Exercise the network after the round trip, to train the JVM's class archive.")
-    boolean trainingRun;
 
     @Mixin
     LogOptions log = new LogOptions();
@@ -368,12 +360,7 @@ public final class QuickstartCommand implements Callable<Integer> {
                     Duration.ofSeconds(again ? 5 : 60));
             say("host", "identity " + HOST + " hosts " + SERVICE + " without listening on any port");
             ZitiIdentityFile client = ZitiIdentityFile.read(network.home().identityFile(CLIENT));
-            VerifiedExchange.Result result = VerifiedExchange.exchange(applications, client, SERVICE, EXCHANGED);
-            if (trainingRun) {
-                TrainingRun.run(() -> network.login(user, password), applications, client, SERVICE);
-                ClusterTrainingRun.run(network.home().folder().resolve("members"), user, password);
-            }
-            return result;
+            return VerifiedExchange.exchange(applications, client, SERVICE, EXCHANGED);
         } catch (IOException e) {
             throw new CommandFailure("cannot read an identity file: " + Explanation.of(e), e);
         }

@@ -1,0 +1,125 @@
+package io.zitipekko.command.training;
+
+import io.zitipekko.command.Passwords;
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.local.NetworkHome;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.management.ManagementException;
+import io.zitipekko.node.agent.AgentFolder;
+import io.zitipekko.node.agent.AgentSocket;
+import io.zitipekko.node.cluster.MemberCall;
+import io.zitipekko.node.controller.ControllerInit;
+import io.zitipekko.transport.address.FreePorts;
+import io.zitipekko.transport.provider.NativeCryptography;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Sets up the network of the {@link Training}, and kills its processes if one of them fails. The JVM archives nothing of this process. */
+final class TrainingNetwork {
+    private static final int ROUTERS = 2;
+    private static final Duration LONGEST_CALL = Duration.ofMinutes(2);
+
+    /** The controller's, the routers', the tunneler's and the commands', in this order. */
+    private final List<ProcessHandle> processes;
+
+    private final String password = Passwords.random();
+
+    private TrainingNetwork(List<ProcessHandle> processes) {
+        this.processes = processes;
+    }
+
+    static void run(List<String> pids) throws IOException, InterruptedException {
+        TrainingNetwork training = new TrainingNetwork(pids.stream()
+                .map(pid -> ProcessHandle.of(Long.parseLong(pid))
+                        .orElseThrow(() -> new IllegalStateException("process " + pid + " did not start")))
+                .toList());
+        Runtime.getRuntime().addShutdownHook(new Thread(training::killUnlessDone, "kill"));
+        training.run();
+    }
+
+    private void run() throws IOException, InterruptedException {
+        NativeCryptography.install();
+        NetworkHome home = new NetworkHome(Training.HOME, FreePorts.neighbors(NetworkHome.ports(1, ROUTERS)), ROUTERS);
+        home.prepare();
+        Milestone.CONFIGURED.reach(home.apiAddress());
+        long controller = processes.get(0).pid();
+        await("the controller", () -> Training.listens(home.controllerPort(0)));
+        await("its agent", () -> AgentFolder.running(controller).isPresent());
+        AgentSocket.call(
+                AgentFolder.running(controller).orElseThrow(),
+                new MemberCall.Initialize(Training.USER, password, ControllerInit.DEFAULT_NAME),
+                LONGEST_CALL);
+        LocalNetwork network = new LocalNetwork(home);
+        await("a login", () -> logsIn(network));
+        Milestone.INITIALIZED.reach(password);
+        for (int i = 0; i < ROUTERS; i++) {
+            network.enrollRouter(i);
+        }
+        Milestone.ROUTERS_ENROLLED.reach();
+        createServices(network);
+        ManagementClient api = network.management();
+        await("a link", () -> !api.links().isEmpty());
+        Milestone.READY.reach();
+        await("the restart", Milestone.RESTARTED::isReached);
+        await("a login after the restart", () -> logsIn(network));
+        Milestone.VERIFIED.reach();
+    }
+
+    private static void createServices(LocalNetwork network) {
+        List<String> all = List.of("#all");
+        List<String> client = List.of("#" + TrainingTraffic.CLIENT);
+        List<String> host = List.of("#" + TrainingTraffic.HOST);
+        TrainingTraffic.SERVICES.forEach(service -> network.createService(service, true));
+        network.createPolicy("service-policies", "dial", "Dial", client, all);
+        network.createPolicy("service-policies", "bind", "Bind", host, all);
+        // Client and host use different routers, so every payload crosses a link.
+        network.createPolicy("edge-router-policies", "client", "", client, List.of("#a"));
+        network.createPolicy("edge-router-policies", "host", "", host, List.of("#b"));
+        network.createPolicy("service-edge-router-policies", "all", "", all, all);
+        network.enrollIdentity(TrainingTraffic.CLIENT, TrainingTraffic.CLIENT);
+        network.enrollIdentity(TrainingTraffic.HOST, TrainingTraffic.HOST);
+    }
+
+    private boolean logsIn(LocalNetwork network) {
+        try {
+            network.login(Training.USER, password);
+            return true;
+        } catch (ManagementException notYet) {
+            System.err.println(notYet.getMessage());
+            return false;
+        }
+    }
+
+    private void await(String what, BooleanSupplier condition) throws InterruptedException {
+        Milestone.until(what, () -> {
+            requireAlive(0, Milestone.VERIFIED);
+            requireAlive(1, Milestone.TRAFFIC_DONE);
+            requireAlive(2, Milestone.TRAFFIC_DONE);
+            requireAlive(3, Milestone.COMMANDS_DONE);
+            return condition.getAsBoolean();
+        });
+    }
+
+    private void requireAlive(int process, Milestone last) {
+        if (!processes.get(process).isAlive() && !last.isReached()) {
+            throw new IllegalStateException("a process exited before " + last);
+        }
+    }
+
+    /** A process that is asked to stop would first spend seconds on its archive. */
+    private void killUnlessDone() {
+        if (!Milestone.VERIFIED.isReached()) {
+            processes.forEach(ProcessHandle::destroyForcibly);
+            ProcessHandle controller = processes.get(0);
+            controller
+                    .onExit()
+                    .completeOnTimeout(controller, 2, TimeUnit.SECONDS)
+                    .join();
+            // The search removes the folder that a killed controller has left.
+            var unused = AgentFolder.running(controller.pid());
+        }
+    }
+}

@@ -1,0 +1,42 @@
+# shellcheck shell=bash disable=SC2154 # jvm-options.sh sets the variables.
+# Makes the class archives, for the source tree and for the packages. Needs jvm-options.sh.
+
+# Runs a small network with one process for each role, and writes ROLE.jsa into FOLDER. If that fails, it writes none, and prints why.
+# Its status is 130 or 143 after a signal.
+train() ( # JAVA JAVA-VERSION CLASS-PATH FOLDER
+  local java=$1 feature=$2 classpath=$3 folder=$4 roles=(controller router tunneler command) role home pids=() pid status=0
+  home=$(mktemp -d) || exit
+  # shellcheck disable=SC2046,SC2064 # One word for each process. The variable may be gone when the trap runs.
+  trap "kill -9 \$(jobs -pr) 2>/dev/null || true; wait 2>/dev/null; rm -rf $(printf %q "$home")" EXIT
+  trap 'exit 130' INT
+  trap 'exit 143' TERM
+  cd "$home" || exit
+  # Nothing of the user's may reach this network, or be changed by it.
+  unset "${!ZITI_@}" "${!OTEL_@}" {http,https,all}_proxy {HTTP,HTTPS,ALL}_PROXY NOTIFY_SOCKET
+  export ZITI_PEKKO_HEAP=512m
+  # Relative paths, because the JVM passes its options on in a list that is separated by spaces.
+  local run=(-XX:-UsePerfData -Djava.io.tmpdir=. -Djna.tmpdir=. -cp "$classpath" io.zitipekko.command.training.Training)
+  for role in "${roles[@]}"; do
+    jvm_options "$feature" "$role"
+    # Only the method profiles need the second compiler.
+    [ "$feature" -ge 25 ] || add -XX:TieredStopAtLevel=1
+    choose_archive_option make "$feature" "$role.jsa"
+    # shellcheck disable=SC2086
+    "$java" $options "$archive_option" "${run[@]}" "$role" >"$role.log" 2>&1 </dev/null &
+    pids+=($!)
+  done
+  jvm_options "$feature" command
+  # shellcheck disable=SC2086
+  "$java" $options "${run[@]}" network "${pids[@]}" >network.log 2>&1 </dev/null || status=$?
+  for pid in "${pids[@]}"; do [ $status != 0 ] || wait "$pid" || status=1; done
+  for role in "${roles[@]}"; do [ $status != 0 ] || [ -s "$role.jsa" ] || status=1; done
+  case $status in
+    0) ;;
+    130 | 143) exit $status ;;
+    *) tail -n 3 ./*.log >&2; exit 1 ;;
+  esac
+  for role in "${roles[@]}"; do
+    # A node that starts meanwhile must not find half a file.
+    mv -f "$role.jsa" "$folder/$role.part" && mv -f "$folder/$role.part" "$folder/$role.jsa" || exit 1
+  done
+)
