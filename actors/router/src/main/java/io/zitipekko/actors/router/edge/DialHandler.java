@@ -1,5 +1,7 @@
 package io.zitipekko.actors.router.edge;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.opentelemetry.api.trace.SpanKind;
 import io.zitipekko.actors.dial.DialRetry;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -44,7 +46,9 @@ import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.XgressAddress;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -243,24 +247,22 @@ final class DialHandler {
 
     private Message circuitRequest(Dial dial) {
         Headers asked = dial.request.headers();
-        PeerData peerData = PeerData.EMPTY;
+        Map<Integer, byte[]> values = new HashMap<>();
         for (int id : new int[] {
             EdgeHeader.PUBLIC_KEY, EdgeHeader.CALLER_ID, EdgeHeader.APP_DATA, EdgeHeader.CONNECTION_MARKER
         }) {
-            Optional<byte[]> value = asked.bytes(id);
-            peerData = value.isPresent() ? peerData.with(id, value.get()) : peerData;
+            asked.bytes(id).ifPresent(value -> values.put(id, value));
         }
-        Optional<byte[]> sticky = asked.bytes(EdgeHeader.STICKINESS_TOKEN);
-        peerData = sticky.isPresent() ? peerData.with(ControlHeader.STICKINESS_TOKEN, sticky.get()) : peerData;
-        peerData = peerData.with(
-                ControlHeader.DIALER_IDENTITY_ID, dial.owner.identityId().value());
-        Optional<RouterDataModel.IdentityEntry> identity =
-                services.parts().model().identity(dial.owner.identityId());
-        peerData = identity.isPresent()
-                ? peerData.with(
-                        ControlHeader.DIALER_IDENTITY_NAME, identity.get().name())
-                : peerData;
-        peerData = TraceHeader.below(dial.span, peerData);
+        asked.bytes(EdgeHeader.STICKINESS_TOKEN).ifPresent(value -> values.put(ControlHeader.STICKINESS_TOKEN, value));
+        values.put(
+                ControlHeader.DIALER_IDENTITY_ID,
+                dial.owner.identityId().value().getBytes(UTF_8));
+        services.parts()
+                .model()
+                .identity(dial.owner.identityId())
+                .ifPresent(identity -> values.put(
+                        ControlHeader.DIALER_IDENTITY_NAME, identity.name().getBytes(UTF_8)));
+        PeerData peerData = TraceHeader.below(dial.span, PeerData.ofBytes(values));
         List<String> fingerprints = List.of(dial.owner.fingerprint().hex());
         String instance = asked.string(EdgeHeader.TERMINATOR_IDENTITY).orElse("");
         if (!dial.grant.isOfSession()) {

@@ -269,7 +269,7 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
         Entry entry = connections.get(id.getAsInt());
         if (entry != null) {
             entry.end.onMessage(message);
-        } else if (message.contentType() == EdgeContentType.STATE_CLOSED) {
+        } else if (message.contentType() == EdgeContentType.STATE_CLOSED && binds.mayListen(id.getAsInt())) {
             services.hosted().tell(new HostedServices.ListenerClosed(this, id.getAsInt()));
         }
     }

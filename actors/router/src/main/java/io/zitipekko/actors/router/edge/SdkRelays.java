@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The circuits that end in one SDK. Finds the end that sent a message. An application may dial its own service, and
@@ -23,7 +24,18 @@ import java.util.stream.Stream;
  * second one has its route. The SDK's last messages of the first end must not end the second one.
  */
 final class SdkRelays {
-    private record End(CircuitId circuit, boolean initiator) {}
+    private record End(CircuitId circuit, boolean initiator) {
+        // Each message is looked up by this key. A record's own methods are slow until the JVM has compiled them.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof End that && initiator == that.initiator && circuit.equals(that.circuit);
+        }
+
+        @Override
+        public int hashCode() {
+            return circuit.hashCode() + (initiator ? 1 : 0);
+        }
+    }
 
     /** An end of an earlier attempt to open a circuit. Guarded by itself. */
     private static final class Former {
