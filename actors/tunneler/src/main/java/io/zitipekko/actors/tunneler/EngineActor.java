@@ -54,7 +54,9 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
     private final Optional<ActorRef<TunnelHosting.Command>> hosting;
     private final Optional<ActorRef<ServicePorts.Command>> ports;
     private Map<EngineState.Entry, ServedIdentity> known = Map.of();
-    private Duration settling = SETTLING;
+    
+    /** The end of the pause after the last comparison, by {@link System#nanoTime}. */
+    private long restsUntil = System.nanoTime();
 
     private EngineActor(ActorContext<Command> context, TimerScheduler<Command> timers, EngineState state) {
         super(context);
@@ -104,7 +106,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
 
     private Behavior<Command> onChanged() {
         if (!timers.isTimerActive(Signal.COMPARE)) {
-            timers.startSingleTimer(Signal.COMPARE, settling);
+            timers.startSingleTimer(Signal.COMPARE, Duration.ofNanos(Math.max(SETTLING.toNanos(), restsUntil - System.nanoTime())));
         }
         return this;
     }
@@ -126,15 +128,14 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         // First, so that no dial of a new service finds its right missing.
         state.circuits.follow(identities);
         if (!identities.equals(state.identities())) {
-            state.dials.follow(DialTable.of(identities, state.settings.intercepts()));
+            state.dials.follow(state.dials.table().next(identities, state.settings.intercepts()));
             hosting.ifPresent(actor -> actor.tell(TunnelHosting.Compare.INSTANCE));
             ports.ifPresent(actor -> actor.tell(ServicePorts.Compare.INSTANCE));
         }
         now.keySet().forEach(entry -> entry.served.complete(Done.done()));
         // An engine with very many services must not compare all the time. But a lost right must count soon.
-        long took = System.nanoTime() - start;
-        settling = Duration.ofNanos(
-                Math.max(SETTLING.toNanos(), Math.min(LONGEST_SETTLING.toNanos(), SHARE_OF_PAUSES * took)));
+        long end = System.nanoTime();
+        restsUntil = end + Math.min(LONGEST_SETTLING.toNanos(), SHARE_OF_PAUSES * (end - start));
         return this;
     }
 }

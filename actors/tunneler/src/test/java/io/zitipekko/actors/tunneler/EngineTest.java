@@ -294,6 +294,19 @@ final class EngineTest {
     }
 
     @Test
+    void readsOnlyTheConfigsThatHaveChanged() {
+        alice.intercept("kept", intercept("kept.test", ""));
+        alice.intercept("moved", intercept("old.test", ""));
+        await().until(() -> engine.dials().table().named("moved").isPresent());
+        var before = engine.dials().table().named("kept").orElseThrow().intercept().orElseThrow();
+
+        alice.intercept("moved", intercept("new.test", ""));
+
+        await().untilAsserted(() -> assertThat(engine.dials().table().named("moved").orElseThrow().intercept().orElseThrow().names()).containsExactly("new.test"));
+        assertThat(engine.dials().table().named("kept").orElseThrow().intercept()).containsSame(before);
+    }
+
+    @Test
     void thousandsOfServicesArriveInFewTables() {
         AtomicInteger tables = new AtomicInteger();
         engine.dials().subscribe(table -> tables.incrementAndGet());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +38,7 @@ public record Intercept(
     /** Each pair of an address and a port range is an entry of the index, and of a packet filter. */
     private static final int MAX_PAIRS = 100_000;
 
+    private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public Intercept {
@@ -119,7 +121,7 @@ public record Intercept(
         List<String> domains = new ArrayList<>();
         List<Network> networks = new ArrayList<>();
         for (String address : addresses) {
-            if (address.contains("/") || address.contains(":") || address.matches("[0-9.]+")) {
+            if (address.contains("/") || address.contains(":") || NUMERIC.matcher(address).matches()) {
                 networks.add(Network.parse(address));
             } else if (address.startsWith("*.")) {
                 domains.add(name(address.substring(2), address));

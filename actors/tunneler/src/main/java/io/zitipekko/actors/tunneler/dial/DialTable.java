@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * A wildcard includes its domain itself.
  */
 public final class DialTable {
-    public static final DialTable EMPTY = of(List.of(), false);
+    public static final DialTable EMPTY = new DialTable(List.of(), List.of());
 
     /** The ports are the leaves of a binary tree, whose nodes are numbered as in a heap. */
     private static final int LEAF = 1 << 16;
@@ -69,15 +69,22 @@ public final class DialTable {
         }
     }
 
-    /** @param intercepts whether to read the services' addresses */
-    public static DialTable of(List<ServedIdentity> identities, boolean intercepts) {
+    /**
+     * The table after a change. Reads only the configs that differ from those of this one.
+     *
+     * @param intercepts whether to read the services' addresses; the same as for this table
+     */
+    public DialTable next(List<ServedIdentity> identities, boolean intercepts) {
         return new DialTable(
                 List.copyOf(identities),
                 identities.stream()
                         .flatMap(identity -> identity.catalog().services().stream()
                                 .filter(Service::mayDial)
                                 .sorted(Comparator.comparing(Service::name))
-                                .map(service -> DialedService.of(identity, service, intercepts)))
+                                .map(service -> named(service.name())
+                                        .filter(known -> known.service().configs().equals(service.configs()))
+                                        .map(known -> new DialedService(identity, service, known.options(), known.intercept(), known.problem()))
+                                        .orElseGet(() -> DialedService.of(identity, service, intercepts))))
                         .toList());
     }
 

@@ -73,6 +73,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     private final Map<Place, Checks> checks = new HashMap<>();
     private final LogOnce unusable = new LogOnce();
     private @Nullable List<ServedIdentity> compared;
+    private WantedTerminators wanted = WantedTerminators.NONE;
 
     private TunnelHosting(ActorContext<Command> context, Parts parts) {
         super(context);
@@ -103,7 +104,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
             return this;
         }
         compared = identities;
-        WantedTerminators wanted = WantedTerminators.of(identities, parts.settings());
+        wanted = wanted.next(identities, parts.settings());
         try (ChangeLog log = new ChangeLog(LOG)) {
             wanted.terminators().forEach((place, terminator) -> host(place, terminator, log));
             List.copyOf(hosted.keySet()).stream()

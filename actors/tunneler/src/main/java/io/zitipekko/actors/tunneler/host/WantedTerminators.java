@@ -9,16 +9,21 @@ import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The terminators that the identities' services want.
  *
  * @param unhosted the services that an identity may bind and that have none
+ * @param configs the usable configs of each service
  */
-record WantedTerminators(Map<Place, Wanted> terminators, List<Unhosted> unhosted) {
+record WantedTerminators(Map<Place, Wanted> terminators, List<Unhosted> unhosted, Map<Service, List<HostTerminator>> configs) {
+    static final WantedTerminators NONE = new WantedTerminators(Map.of(), List.of(), Map.of());
+
     /** What stays the same while a terminator changes. */
     record Place(Overlay identity, String service, int index) {}
 
@@ -28,26 +33,28 @@ record WantedTerminators(Map<Place, Wanted> terminators, List<Unhosted> unhosted
     /** @param subject the sentence that the reason explains */
     record Unhosted(Overlay identity, String service, String subject, String reason) {}
 
-    static WantedTerminators of(List<ServedIdentity> identities, HostSettings settings) {
-        WantedTerminators wanted = new WantedTerminators(new LinkedHashMap<>(), new ArrayList<>());
+    /** Those after a change. Reads only the configs of services that have changed. */
+    WantedTerminators next(List<ServedIdentity> identities, HostSettings settings) {
+        WantedTerminators wanted = new WantedTerminators(new LinkedHashMap<>(), new ArrayList<>(), new HashMap<>());
         for (ServedIdentity identity : identities) {
             identity.catalog().services().stream()
                     .filter(Service::mayBind)
-                    .forEach(service -> wanted.add(identity, service, settings));
+                    .forEach(service -> wanted.add(identity, service, settings, configs.get(service)));
         }
         return wanted;
     }
 
-    private void add(ServedIdentity identity, Service service, HostSettings settings) {
-        List<HostTerminator> configs;
+    private void add(ServedIdentity identity, Service service, HostSettings settings, @Nullable List<HostTerminator> known) {
+        List<HostTerminator> read;
         try {
-            configs = settings.terminators().apply(service);
+            read = known == null ? settings.terminators().apply(service) : known;
         } catch (IllegalArgumentException e) {
             unhosted.add(new Unhosted(
                     identity.overlay(), service.name(), "cannot be hosted here", String.valueOf(e.getMessage())));
             return;
         }
-        if (configs.isEmpty()) {
+        configs.put(service, read);
+        if (read.isEmpty()) {
             unhosted.add(new Unhosted(
                     identity.overlay(),
                     service.name(),
@@ -55,8 +62,8 @@ record WantedTerminators(Map<Place, Wanted> terminators, List<Unhosted> unhosted
                     "it has no host.v1 or host.v2 config to specify its server"));
         }
         Catalog catalog = identity.catalog();
-        for (int i = 0; i < configs.size(); i++) {
-            HostTerminator config = configs.get(i);
+        for (int i = 0; i < read.size(); i++) {
+            HostTerminator config = read.get(i);
             Rank rank = new Rank(
                     service.cost()
                             .orElse(config.cost().orElse(catalog.defaultRank().cost())),

@@ -63,7 +63,7 @@ final class DialTableTest {
 
     private static DialTable table(Service... services) {
         Catalog catalog = new Catalog("alice", "", Rank.DEFAULT, List.of(services), Optional.empty());
-        return DialTable.of(List.of(new ServedIdentity("alice", Overlay.unavailable("a test"), catalog)), true);
+        return DialTable.EMPTY.next(List.of(new ServedIdentity("alice", Overlay.unavailable("a test"), catalog)), true);
     }
 
     private static String find(DialTable table, String protocol, String host, int port, String source) {
