@@ -1,6 +1,9 @@
 package io.zitipekko.sdk;
 
 import io.zitipekko.sdk.edge.Peers;
+import io.zitipekko.sdk.host.BindOptions;
+import io.zitipekko.sdk.host.IncomingConnection;
+import io.zitipekko.sdk.host.LiveBinding;
 import io.zitipekko.sdk.watch.IdentityDetail;
 import io.zitipekko.sdk.watch.Watches;
 import io.zitipekko.transport.address.TransportAddress;
@@ -12,16 +15,27 @@ import org.apache.pekko.stream.javadsl.Source;
 /** What a tunneler needs from a context, and applications do not. Thread-safe. */
 @Internal
 public final class TunnelerView {
+    private final ZitiContext context;
     private final Watches watches;
     private final Peers peers;
 
-    TunnelerView(Watches watches, Peers peers) {
+    TunnelerView(ZitiContext context, Watches watches, Peers peers) {
+        this.context = context;
         this.watches = watches;
         this.peers = peers;
     }
 
     public static TunnelerView of(ZitiContext context) {
         return context.tunnelerView();
+    }
+
+    /**
+     * Like {@link ZitiContext#bind}, without a stream for each service.
+     *
+     * @param clients gets each dial on the dispatcher, several at a time; must not block
+     */
+    public LiveBinding host(String service, BindOptions options, Consumer<IncomingConnection> clients) {
+        return context.serve(service, options, clients);
     }
 
     /** Emits the identity at once and after each change. Behaves like {@link ZitiContext#serviceChanges}. */

@@ -15,6 +15,7 @@ import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.IncomingConnection;
 import io.zitipekko.sdk.host.IncomingConnections;
+import io.zitipekko.sdk.host.LiveBinding;
 import io.zitipekko.sdk.host.ServiceBinding;
 import io.zitipekko.sdk.login.LoginException;
 import io.zitipekko.sdk.login.SecondTokens;
@@ -490,7 +491,7 @@ public final class ZitiContext {
     }
 
     TunnelerView tunnelerView() {
-        return new TunnelerView(watches, channels.peers());
+        return new TunnelerView(this, watches, channels.peers());
     }
 
     /**
@@ -587,12 +588,21 @@ public final class ZitiContext {
      *     the stream fail when the first attempt fails, unless {@link BindOptions#keepsTrying} is set
      */
     public Source<IncomingConnection, CompletionStage<ServiceBinding>> bind(String service, BindOptions bindOptions) {
-        return Source.fromGraph(new IncomingConnections(
-                        system, options, keeper, catalog, channels, service, bindOptions, posture, dialers))
-                .mapMaterializedValue(bound -> {
-                    bound.thenAccept(this::remember);
-                    return bound;
-                });
+        return Source.fromGraph(incoming(service, bindOptions)).mapMaterializedValue(bound -> {
+            bound.thenAccept(this::remember);
+            return bound;
+        });
+    }
+
+    LiveBinding serve(String service, BindOptions bindOptions, Consumer<IncomingConnection> clients) {
+        LiveBinding binding = incoming(service, bindOptions).serve(clients);
+        remember(binding);
+        return binding;
+    }
+
+    private IncomingConnections incoming(String service, BindOptions bindOptions) {
+        return new IncomingConnections(
+                system, options, keeper, catalog, channels, service, bindOptions, posture, dialers);
     }
 
     private void remember(ServiceBinding binding) {

@@ -313,6 +313,17 @@ public final class SdkByHand implements AutoCloseable {
         return request(EdgeContentType.BIND, connId, serviceToken);
     }
 
+    /** Sends a Bind that names its service, and returns the answer. */
+    public Message bindWithoutSession(int connId, String serviceId) {
+        Headers headers = Headers.builder()
+                .int32(EdgeHeader.CONN_ID, connId)
+                .bool(EdgeHeader.ROUTER_PROVIDED_CONN_ID, true)
+                .bool(EdgeHeader.SUPPORTS_BIND_SUCCESS, true)
+                .string(EdgeHeader.SERVICE_ID, serviceId)
+                .build();
+        return MiniOverlay.await(channel.request(Lane.HIGH, Message.of(EdgeContentType.BIND, headers, ""), SOON));
+    }
+
     /** Sends a Connect that cannot succeed. Only an authenticated channel gets an answer. */
     public static Message ask(Channel channel) {
         return MiniOverlay.await(channel.request(

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.event.access.SessionEvent;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.auth.ServiceDetail;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.Materializer;
@@ -185,6 +187,42 @@ final class TunnelingSdkIT {
             assertThat(circuit.connection().router()).isEqualTo(onlyRouter);
         }
         changes.cancel();
+    }
+
+    @Test
+    void aHostNeedsAServiceSessionOnlyIfItsServiceExcludesOneOfItsRouters() {
+        overlay.policy("edge-router-policies", "wide", "", List.of("#wide"), List.of("#a", "#b"));
+        overlay.policy("service-policies", "wide", "Bind", List.of("#wide"), List.of("#wide"));
+        ObjectNode fewer = object();
+        fewer.putArray("serviceRoles").add("#dialable");
+        overlay.management()
+                .patch("service-edge-router-policies", overlay.policyId("service-edge-router-policies", "all"), fewer);
+        String reach =
+                overlay.policy("service-edge-router-policies", "wide", "", List.of("#wide"), List.of("#a", "#b"));
+        String wideId = overlay.network().createService("wide", true, "wide");
+        String narrowedId = overlay.network().createService("narrowed", true, "wide");
+        ZitiContext ziti = overlay.connect(overlay.network().enrollIdentity("wide", "wide"));
+        MiniOverlay.await(ziti.knownService("narrowed"));
+
+        Set<String> withSession = ConcurrentHashMap.newKeySet();
+        overlay.network().controller().context().events().subscribe(event -> {
+            if (event instanceof SessionEvent created) {
+                withSession.add(created.session().serviceId().value());
+            }
+        });
+
+        LiveBinding wide = TunnelerView.of(ziti).host("wide", BindOptions.DEFAULTS.withKeepsTrying(true), dial -> {});
+        await().atMost(PATIENCE).until(() -> wide.routers().size() == 2);
+
+        // The context does not learn of this, and tries both routers.
+        ObjectNode one = object();
+        one.putArray("edgeRouterRoles").add("#b");
+        overlay.management().patch("service-edge-router-policies", reach, one);
+        LiveBinding narrowed =
+                TunnelerView.of(ziti).host("narrowed", BindOptions.DEFAULTS.withMaxRouters(1), dial -> {});
+        assertThat(MiniOverlay.await(narrowed.whenBound()).routers()).containsExactly("router-b");
+        await().atMost(PATIENCE).until(() -> withSession.contains(narrowedId));
+        assertThat(withSession).doesNotContain(wideId);
     }
 
     @Test

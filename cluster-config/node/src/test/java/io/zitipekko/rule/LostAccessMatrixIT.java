@@ -592,6 +592,22 @@ final class LostAccessMatrixIT {
         }
     }
 
+    static Stream<Row> hostRows() {
+        return tokenRows()
+                .filter(row -> !row.loser().name().startsWith("CLIENT"))
+                .filter(row -> !row.event().contains("service session"));
+    }
+
+    @ParameterizedTest(name = "bound without a service session: {0}")
+    @MethodSource("hostRows")
+    void endsAListenerWithoutAServiceSessionAndNothingElse(Row row) {
+        try (RuleScene scene = RuleScene.withoutSessions(overlay)) {
+            row.happens().accept(scene);
+
+            assertLost(scene, row.loser(), RuleScene::assertShutOut);
+        }
+    }
+
     private static void assertLost(RuleScene scene, Loser loser, Consumer<SdkByHand> shutOut) {
         scene.assertCircuitIsGoneEverywhere();
         switch (loser) {
@@ -654,7 +670,7 @@ final class LostAccessMatrixIT {
     }
 
     private static void assertBindRefused(RuleScene scene) {
-        Message answer = scene.host.bind(7, token(scene.bindSession));
+        Message answer = scene.bind(7);
         assertThat(answer.contentType()).isIn(EdgeContentType.STATE_CLOSED, EdgeContentType.STATE_CONNECTED);
         if (answer.contentType() == EdgeContentType.STATE_CONNECTED) {
             // The router answers a bind before it asks the controller. The refusal follows.

@@ -67,6 +67,15 @@ final class RuleScene implements AutoCloseable {
     private final int clientRouter;
     private final int hostRouter;
 
+    private final Proof proof;
+
+    /** What client and host show their routers. */
+    private enum Proof {
+        STORED_SESSIONS,
+        TOKENS,
+        ACCESS_TOKEN_ALONE
+    }
+
     /** The way in which an identity of a scene gets its credential and logs in with it. */
     @FunctionalInterface
     interface Enroller {
@@ -79,7 +88,7 @@ final class RuleScene implements AutoCloseable {
 
     private RuleScene(
             MiniOverlay overlay, int clientRouter, int hostRouter, Enroller clientEnroller, Enroller hostEnroller) {
-        this(overlay, clientRouter, hostRouter, clientEnroller, hostEnroller, false);
+        this(overlay, clientRouter, hostRouter, clientEnroller, hostEnroller, Proof.STORED_SESSIONS);
     }
 
     private RuleScene(
@@ -88,7 +97,9 @@ final class RuleScene implements AutoCloseable {
             int hostRouter,
             Enroller clientEnroller,
             Enroller hostEnroller,
-            boolean byToken) {
+            Proof proof) {
+        boolean byToken = proof != Proof.STORED_SESSIONS;
+        this.proof = proof;
         this.overlay = overlay;
         this.clientRouter = clientRouter;
         this.hostRouter = hostRouter;
@@ -107,7 +118,7 @@ final class RuleScene implements AutoCloseable {
                 ? SdkByHand.connectByToken(overlay, clientFile, clientRouter)
                 : clientEnroller.connect(overlay, clientFile, clientRouter);
         bindSession = host.serviceSession(serviceId, "Bind");
-        assertThat(host.bind(LISTENER, token(bindSession)).contentType()).isEqualTo(EdgeContentType.STATE_CONNECTED);
+        assertThat(bind(LISTENER).contentType()).isEqualTo(EdgeContentType.STATE_CONNECTED);
         assertThat(host.next(LISTENER).contentType()).isEqualTo(EdgeContentType.BIND_SUCCESS);
         dialSession = client.serviceSession(serviceId, "Dial");
         Message connected =
@@ -129,7 +140,20 @@ final class RuleScene implements AutoCloseable {
     /** With access tokens in place of stored sessions, and a dial without a service session. */
     static RuleScene byToken(MiniOverlay overlay) {
         Enroller own = overlay.network()::enrollIdentity;
-        return new RuleScene(overlay, MiniOverlay.CLIENT_ROUTER, MiniOverlay.HOST_ROUTER, own, own, true);
+        return new RuleScene(overlay, MiniOverlay.CLIENT_ROUTER, MiniOverlay.HOST_ROUTER, own, own, Proof.TOKENS);
+    }
+
+    /** As {@link #byToken}, and the bind has no service session either. */
+    static RuleScene withoutSessions(MiniOverlay overlay) {
+        Enroller own = overlay.network()::enrollIdentity;
+        return new RuleScene(
+                overlay, MiniOverlay.CLIENT_ROUTER, MiniOverlay.HOST_ROUTER, own, own, Proof.ACCESS_TOKEN_ALONE);
+    }
+
+    Message bind(int connId) {
+        return proof == Proof.ACCESS_TOKEN_ALONE
+                ? host.bindWithoutSession(connId, serviceId)
+                : host.bind(connId, token(bindSession));
     }
 
     /** A scene whose client or host enrolls in a special way; null for the usual one. */

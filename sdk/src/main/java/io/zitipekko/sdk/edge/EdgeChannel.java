@@ -115,6 +115,11 @@ public final class EdgeChannel implements ChannelHandler {
         return announces(2);
     }
 
+    /** Whether the router accepts binds without a service session when access tokens are used. */
+    public boolean bindsWithoutSession() {
+        return channel.handshake().headers().bool(EdgeHeader.BINDS_WITHOUT_SESSION);
+    }
+
     /** Whether the router offers service subscriptions. */
     public boolean pushesServices() {
         return announces(4);

@@ -5,6 +5,7 @@ import io.zitipekko.sdk.ZitiOptions;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.device.Posture;
+import io.zitipekko.sdk.edge.EdgeChannel;
 import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.ServiceSession;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +50,9 @@ final class Hosting implements LiveBinding {
     /** Time in which new policies reach the routers. */
     private static final Duration A_MOMENT = Duration.ofMillis(500);
 
+    /** Services that are bound within this time share one list of routers. */
+    private static final Duration TOGETHER = Duration.ofMillis(250);
+
     private final ActorSystem system;
     private final SessionRefresher keeper;
     private final ServiceCatalog catalog;
@@ -71,6 +76,9 @@ final class Hosting implements LiveBinding {
 
     /** Whether the application had no one-time password since the last successful bind. */
     private volatile boolean withoutCode;
+
+    /** Whether a bind without a service session was refused for a reason that a session may cure. */
+    private volatile boolean needsSession;
 
     // Guarded by this.
     private final List<RouterBinding> bound = new ArrayList<>();
@@ -115,12 +123,16 @@ final class Hosting implements LiveBinding {
      * no further attempt is wanted.
      */
     CompletionStage<ServiceBinding> start() {
-        round();
+        round(TOGETHER);
         return firstBound;
     }
 
-    /** Binds to further routers until there are enough. */
-    private void round() {
+    /**
+     * Binds to further routers until there are enough.
+     *
+     * @param age of the oldest list of the identity's routers that is good enough
+     */
+    private void round(Duration age) {
         synchronized (this) {
             failuresBeforeRound = failures;
         }
@@ -135,7 +147,9 @@ final class Hosting implements LiveBinding {
                         KeyExchange.prepare();
                     }
                     return posture.prepare(detail)
-                            .thenCompose(ready -> catalog.session(detail, ServiceSession.Type.BIND))
+                            .thenCompose(ready -> needsSession
+                                    ? catalog.session(detail, ServiceSession.Type.BIND)
+                                    : catalog.bindSessionIfNeeded(detail, age))
                             .handle((session, failure) -> {
                                 if (failure == null) {
                                     bindMissing(detail, session);
@@ -155,8 +169,8 @@ final class Hosting implements LiveBinding {
     }
 
     /** A round that the application did not ask for. */
-    private void nextRound() {
-        keeper.refusal().ifPresentOrElse(this::failed, this::round);
+    private void nextRound(Duration pause) {
+        keeper.refusal().ifPresentOrElse(this::failed, () -> round(pause.dividedBy(4)));
     }
 
     private void bindMissing(ServiceDetail detail, ServiceSession session) {
@@ -211,7 +225,7 @@ final class Hosting implements LiveBinding {
                 }
                 catalog.forgetUnlessFollowed(service);
                 if (isSettled()) {
-                    nextRound();
+                    nextRound(pause);
                 }
             });
         }
@@ -276,11 +290,11 @@ final class Hosting implements LiveBinding {
         channels.connect(session.apiSession(), router)
                 .thenCompose(
                         channel -> posture.tell(channel, session.apiSession()).thenApply(told -> channel))
-                .thenCompose(channel -> {
+                .thenCompose(channel -> sessionFor(channel, detail, session).thenCompose(shown -> {
                     RouterBinding listener =
-                            channel.register(id -> new RouterBinding(channel, id, detail, session, onDial));
+                            channel.register(id -> new RouterBinding(channel, id, detail, shown, onDial));
                     return listener.bind(asked, listenerId, keys).thenApply(nothing -> listener);
-                })
+                }))
                 .whenComplete((listener, failure) -> {
                     if (failure != null) {
                         Throwable cause = ZitiException.unwrapped(failure);
@@ -297,6 +311,15 @@ final class Hosting implements LiveBinding {
                         established(detail, session, router, listener, asked);
                     }
                 });
+    }
+
+    /** OpenZiti's routers and those of earlier releases need a service session. */
+    private CompletionStage<ServiceSession> sessionFor(
+            EdgeChannel channel, ServiceDetail detail, ServiceSession known) {
+        return known.isIssued()
+                        || (channel.bindsWithoutSession() && known.apiSession().hasAccessToken())
+                ? CompletableFuture.completedStage(known)
+                : catalog.session(detail, ServiceSession.Type.BIND);
     }
 
     private void established(
@@ -354,13 +377,22 @@ final class Hosting implements LiveBinding {
         // The router may return under another address, and the session may be gone. So ask the controller again.
         catalog.forget(detail, ServiceSession.Type.BIND);
         posture.forget();
-        if (failure instanceof ZitiException refusal
-                && refusal.code()
-                        .filter(EdgeErrorCode.INVALID_API_SESSION::equals)
-                        .isPresent()) {
+        if (has(failure, EdgeErrorCode.INVALID_API_SESSION)) {
             keeper.invalidate(session.apiSession());
         }
-        failedAt(detail, failure);
+        if (!session.isIssued()
+                && (has(failure, EdgeErrorCode.INVALID_SESSION)
+                        || has(failure, EdgeErrorCode.INVALID_EDGE_ROUTER_FOR_SESSION))) {
+            // A controller is of an earlier release, or the service no longer allows all routers.
+            needsSession = true;
+            nextRound(Duration.ZERO);
+        } else {
+            failedAt(detail, failure);
+        }
+    }
+
+    private static boolean has(Throwable failure, EdgeErrorCode code) {
+        return failure instanceof ZitiException refusal && refusal.code().equals(Optional.of(code));
     }
 
     /** Asks the application for a one-time password if the service wants one, but not again when it has none. */
@@ -374,7 +406,7 @@ final class Hosting implements LiveBinding {
                 withoutCode = true;
                 failed(ZitiException.unwrapped(missing));
             } else if (given) {
-                round();
+                round(TOGETHER);
             } else if (isTooEarly(failure) && isFirstRefusal()) {
                 retryAfter(A_MOMENT);
             } else {
@@ -385,8 +417,7 @@ final class Hosting implements LiveBinding {
 
     /** Whether a router refused for a missing right. The controllers' data may not have reached it yet. */
     private static boolean isTooEarly(Throwable failure) {
-        return failure instanceof ZitiException refusal
-                && refusal.code().filter(EdgeErrorCode.ACCESS_DENIED::equals).isPresent();
+        return has(failure, EdgeErrorCode.ACCESS_DENIED);
     }
 
     private synchronized boolean isFirstRefusal() {
@@ -433,7 +464,7 @@ final class Hosting implements LiveBinding {
                                 retryScheduled = false;
                                 tooEarly = false;
                             }
-                            nextRound();
+                            nextRound(pause);
                         },
                         system.dispatcher());
     }
@@ -497,6 +528,11 @@ final class Hosting implements LiveBinding {
     public CompletionStage<Done> unbind() {
         stop(null);
         return unbound;
+    }
+
+    @Override
+    public CompletionStage<ServiceBinding> whenBound() {
+        return firstBound;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.zitipekko.transport.verified.HostingEnd;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -110,6 +111,41 @@ public final class IncomingConnections
         return Pair.create(new Logic(binding), binding);
     }
 
+    /**
+     * Hosts the service without a stream, which would cost an actor for each of thousands of services.
+     *
+     * @param clients gets each dial on the dispatcher, several at a time; must not block
+     */
+    public LiveBinding serve(Consumer<IncomingConnection> clients) {
+        CompletableFuture<Hosting> made = new CompletableFuture<>();
+        Hosting hosting = hosting(request -> system.dispatcher()
+                .execute(() -> admit(request, made.join(), dial -> {
+                    if (made.join().whenUnbound().toCompletableFuture().isDone()) {
+                        dial.refuse(GONE);
+                    } else {
+                        incoming(dial).ifPresent(clients);
+                    }
+                })));
+        made.complete(hosting);
+        hosting.start();
+        return hosting;
+    }
+
+    private Hosting hosting(Consumer<DialRequest> onDial) {
+        return new Hosting(system, options, keeper, catalog, channels, posture, service, bindOptions, onDial);
+    }
+
+    private void admit(DialRequest request, Hosting hosting, Consumer<OpenDial> admitted) {
+        OpenDial dial = new OpenDial(request, hosting.keys(), channels.tracer());
+        dial.admit(dialers, bindOptions).whenComplete((nothing, failure) -> {
+            if (failure == null) {
+                admitted.accept(dial);
+            } else {
+                refuse(dial, ZitiException.unwrapped(failure));
+            }
+        });
+    }
+
     private final class Logic extends GraphStageLogic {
         private final CompletableFuture<ServiceBinding> materialized;
         private final ArrayDeque<OpenDial> waiting = new ArrayDeque<>();
@@ -132,8 +168,7 @@ public final class IncomingConnections
             AsyncCallback<DialRequest> dialed = createAsyncCallback(this::onDial);
             AsyncCallback<NotUsed> ended = createAsyncCallback(nothing -> completeStage());
             AsyncCallback<Throwable> failed = createAsyncCallback(this::failStage);
-            Hosting fresh = new Hosting(
-                    system, options, keeper, catalog, channels, posture, service, bindOptions, dialed::invoke);
+            Hosting fresh = hosting(dialed::invoke);
             hosting = fresh;
             fresh.whenUnbound().whenComplete((done, failure) -> {
                 if (failure == null) {
@@ -152,23 +187,15 @@ public final class IncomingConnections
         }
 
         private void onDial(DialRequest request) {
-            OpenDial dial =
-                    new OpenDial(request, Objects.requireNonNull(hosting).keys(), channels.tracer());
-            dial.admit(dialers, bindOptions).whenComplete((nothing, failure) -> {
-                if (failure != null) {
-                    refuse(dial, ZitiException.unwrapped(failure));
-                } else {
-                    admitted.invokeWithFeedback(dial)
-                            .onComplete(
-                                    result -> {
-                                        if (result.isFailure()) {
-                                            dial.refuse(GONE);
-                                        }
-                                        return null;
-                                    },
-                                    system.dispatcher());
-                }
-            });
+            admit(request, Objects.requireNonNull(hosting), dial -> admitted.invokeWithFeedback(dial)
+                    .onComplete(
+                            result -> {
+                                if (result.isFailure()) {
+                                    dial.refuse(GONE);
+                                }
+                                return null;
+                            },
+                            system.dispatcher()));
         }
 
         private void onAdmitted(OpenDial dial) {
@@ -182,15 +209,7 @@ public final class IncomingConnections
 
         private void considerAccept() {
             while (isAvailable(out) && !waiting.isEmpty()) {
-                OpenDial dial = waiting.remove();
-                if (dial.ageNanos() > MAX_AGE_NANOS) {
-                    dial.refuse("the application did not accept in time");
-                    continue;
-                }
-                IncomingConnection incoming = incoming(dial);
-                if (incoming != null) {
-                    push(out, incoming);
-                }
+                incoming(waiting.remove()).ifPresent(connection -> push(out, connection));
             }
         }
 
@@ -212,13 +231,17 @@ public final class IncomingConnections
         dial.refuse(reason);
     }
 
-    /** The connection for the application; null when the dial had to be refused. */
-    private @Nullable IncomingConnection incoming(OpenDial dial) {
+    /** The connection for the application; empty when the dial had to be refused. */
+    private Optional<IncomingConnection> incoming(OpenDial dial) {
+        if (dial.ageNanos() > MAX_AGE_NANOS) {
+            dial.refuse("the application did not accept in time");
+            return Optional.empty();
+        }
         if (bindOptions.decidesItself()) {
             long age = dial.ageNanos();
             Cancellable guard = after(
                     Math.max(0, MAX_AGE_NANOS - age), () -> dial.refuse("the application did not respond in time"));
-            return new IncomingConnection(
+            return Optional.of(new IncomingConnection(
                     dial,
                     () -> {
                         guard.cancel();
@@ -227,7 +250,7 @@ public final class IncomingConnections
                     reason -> {
                         guard.cancel();
                         dial.refuse(reason);
-                    });
+                    }));
         }
         OpenConnection open;
         try {
@@ -235,7 +258,7 @@ public final class IncomingConnections
         } catch (ZitiException refused) {
             // The client has already been told.
             LOG.debug("{}", refused.getMessage());
-            return null;
+            return Optional.empty();
         }
         AtomicBoolean used = new AtomicBoolean();
         Consumer<String> closing = reason -> {
@@ -247,7 +270,7 @@ public final class IncomingConnections
         Cancellable guard = after(
                 TimeUnit.SECONDS.toNanos(IncomingConnection.MATERIALIZE_SECONDS),
                 () -> closing.accept("the application did not accept the connection"));
-        return new IncomingConnection(
+        return Optional.of(new IncomingConnection(
                 dial,
                 () -> {
                     if (!used.compareAndSet(false, true)) {
@@ -258,7 +281,7 @@ public final class IncomingConnections
                     guard.cancel();
                     return open;
                 },
-                closing);
+                closing));
     }
 
     private Cancellable after(long nanos, Runnable task) {

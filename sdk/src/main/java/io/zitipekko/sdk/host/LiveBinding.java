@@ -1,6 +1,7 @@
 package io.zitipekko.sdk.host;
 
 import io.zitipekko.sdk.Internal;
+import java.util.concurrent.CompletionStage;
 
 /** What a tunneler changes while it hosts a service. Thread-safe. */
 @Internal
@@ -16,6 +17,9 @@ public sealed interface LiveBinding extends ServiceBinding permits Hosting {
      * @throws IllegalArgumentException when the cost is not in 0 to 65535
      */
     void update(int cost, BindOptions.Precedence precedence);
+
+    /** Completes when the first router has the service. */
+    CompletionStage<ServiceBinding> whenBound();
 
     /** Sends the result of a health check to the routers that are bound now. */
     void reportHealth(boolean passed);

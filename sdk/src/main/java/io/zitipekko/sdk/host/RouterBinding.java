@@ -47,7 +47,6 @@ final class RouterBinding implements MessageSink {
     CompletionStage<Void> bind(BindOptions options, byte[] listenerId, HostKeys keys) {
         boolean waits = channel.confirmsBinds();
         Headers.Builder headers = Headers.builder()
-                .int32(EdgeHeader.CONN_ID, id.value())
                 .bool(EdgeHeader.ROUTER_PROVIDED_CONN_ID, true)
                 .bytes(EdgeHeader.LISTENER_ID, listenerId)
                 .bool(EdgeHeader.SUPPORTS_INSPECT, true)
@@ -64,8 +63,7 @@ final class RouterBinding implements MessageSink {
             headers.uint8(EdgeHeader.PRECEDENCE, options.precedence().wire());
         }
         options.instance().ifPresent(instance -> headers.string(EdgeHeader.TERMINATOR_IDENTITY, instance));
-        Message bind = Message.of(EdgeContentType.BIND, headers.build(), session.token());
-        channel.bind(bind, BIND_TIMEOUT).whenComplete((reply, failure) -> {
+        channel.bind(message(EdgeContentType.BIND, headers), BIND_TIMEOUT).whenComplete((reply, failure) -> {
             if (failure != null) {
                 end(new ZitiException(
                         what() + " failed: " + ZitiException.unwrapped(failure).getMessage(), failure));
@@ -149,8 +147,15 @@ final class RouterBinding implements MessageSink {
     }
 
     private void send(int contentType, Headers.Builder headers) {
-        channel.sendInOrder(Message.of(
-                contentType, headers.int32(EdgeHeader.CONN_ID, id.value()).build(), session.token()));
+        channel.sendInOrder(message(contentType, headers));
+    }
+
+    private Message message(int contentType, Headers.Builder headers) {
+        if (!session.isIssued()) {
+            headers.string(EdgeHeader.SERVICE_ID, service.id());
+        }
+        return Message.of(
+                contentType, headers.int32(EdgeHeader.CONN_ID, id.value()).build(), session.token());
     }
 
     /** Removes the listener. */

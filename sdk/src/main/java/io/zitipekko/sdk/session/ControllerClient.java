@@ -193,14 +193,20 @@ public final class ControllerClient {
 
     /** Completes with all items of a list, which it reads page by page. Fails like {@link #get}. */
     public CompletionStage<List<JsonNode>> list(String path, @Nullable String token) {
-        return page(path, token, new ArrayList<>());
+        return list(path, token, item -> item);
     }
 
-    private CompletionStage<List<JsonNode>> page(String path, @Nullable String token, List<JsonNode> before) {
+    /** Converts each page at once, because the JSON of thousands of items is many times their size. */
+    <T> CompletionStage<List<T>> list(String path, @Nullable String token, Function<JsonNode, T> read) {
+        return page(path, token, read, new ArrayList<>());
+    }
+
+    private <T> CompletionStage<List<T>> page(
+            String path, @Nullable String token, Function<JsonNode, T> read, List<T> before) {
         String query = (path.indexOf('?') < 0 ? "?" : "&") + "limit=" + PAGE + "&offset=" + before.size();
         return answer("GET", path + query, null, token).thenCompose(answer -> {
             JsonNode items = answer.path("data");
-            items.forEach(before::add);
+            items.forEach(item -> before.add(read.apply(item)));
             long total =
                     answer.path("meta").path("pagination").path("totalCount").asLong(-1);
             // A page may have fewer items than requested, so compare with the total count. If the controller sends no
@@ -208,7 +214,7 @@ public final class ControllerClient {
             boolean more = total < 0 ? items.size() >= PAGE : before.size() < total;
             return items.isEmpty() || !more || before.size() >= MAX_ITEMS
                     ? CompletableFuture.completedStage(List.copyOf(before))
-                    : page(path, token, before);
+                    : page(path, token, read, before);
         });
     }
 

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,6 +60,9 @@ public final class ServiceCatalog {
     private final ConcurrentHashMap<String, CompletionStage<List<EdgeRouterDetail>>> routers =
             new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, Long> rechecked = new ConcurrentHashMap<>();
+    /** The ids of services that may be bound at all routers of the identity. Only our controllers tell that. */
+    private final Set<String> bindOnAllRouters = ConcurrentHashMap.newKeySet();
+
     private final RouterLists latestRouters = new RouterLists(this::listedRouters, System::nanoTime);
 
     private final IdentityRouters identityRouters;
@@ -85,11 +89,13 @@ public final class ServiceCatalog {
                         }));
         this.client = client;
         this.keeper = keeper;
-        this.names = new ServiceNames(filter -> keeper.authenticated(session -> client.get(
-                "/services?limit=" + ServiceNames.MOST_TOGETHER + "&filter="
-                        + URLEncoder.encode(filter, StandardCharsets.UTF_8) + "&"
-                        + types(List.of()).collect(Collectors.joining("&")),
-                session.token())));
+        this.names = new ServiceNames(
+                filter -> keeper.authenticated(session -> client.get(
+                        "/services?limit=" + ServiceNames.MOST_TOGETHER + "&filter="
+                                + URLEncoder.encode(filter, StandardCharsets.UTF_8) + "&"
+                                + types(List.of()).collect(Collectors.joining("&")),
+                        session.token())),
+                this::read);
     }
 
     /** All services that this identity may dial or bind. */
@@ -122,8 +128,17 @@ public final class ServiceCatalog {
 
     private CompletionStage<List<ServiceDetail>> listed(Collection<String> configTypes, Stream<String> parameters) {
         String path = Stream.concat(types(configTypes), parameters).collect(Collectors.joining("&", "/services?", ""));
-        return keeper.authenticated(session -> client.list(path, session.token()))
-                .thenApply(items -> items.stream().map(ApiAnswers::service).toList());
+        return keeper.authenticated(session -> client.list(path, session.token(), this::read));
+    }
+
+    private ServiceDetail read(JsonNode item) {
+        ServiceDetail service = ApiAnswers.service(item);
+        if (item.path("bindOnAllRouters").asBoolean() && bindOnAllRouters.size() < MOST) {
+            bindOnAllRouters.add(service.id());
+        } else {
+            bindOnAllRouters.remove(service.id());
+        }
+        return service;
     }
 
     /** Always with the type that requires verification. Any controller then delivers it, also one that does not know its meaning. */
@@ -239,6 +254,23 @@ public final class ServiceCatalog {
                                 ? bindSessions.take(() -> create(service, type))
                                 : create(service, type))
                 .thenCompose(this::withTokenInForce);
+    }
+
+    /**
+     * The routers at which to bind a service. Asks for no service session if they are the identity's routers, so that
+     * thousands of services share one request (protocol/02 section 9.7).
+     *
+     * @param age of the oldest list of routers that is good enough
+     */
+    public CompletionStage<ServiceSession> bindSessionIfNeeded(ServiceDetail service, Duration age) {
+        return keeper.session()
+                .thenCompose(before -> !before.hasAccessToken() || !bindOnAllRouters.contains(service.id())
+                        ? session(service, ServiceSession.Type.BIND)
+                        : edgeRoutersYoungerThan(age)
+                                .thenCompose(listed -> listed.stream().anyMatch(EdgeRouterDetail::online)
+                                        ? keeper.session().thenApply(now -> ServiceSession.unissued(listed, now))
+                                        // The controller's refusal says what is missing.
+                                        : session(service, ServiceSession.Type.BIND)));
     }
 
     /** Adds the API session's current token, which may be newer than the remembered service session. */
@@ -384,6 +416,7 @@ public final class ServiceCatalog {
     public void forgetAll() {
         services.clear();
         rechecked.clear();
+        bindOnAllRouters.clear();
         sessions.clear();
         routers.clear();
         latestRouters.forgetAll();

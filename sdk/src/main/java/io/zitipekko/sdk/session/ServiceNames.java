@@ -2,7 +2,6 @@ package io.zitipekko.sdk.session;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.sdk.ZitiException;
-import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import java.util.ArrayDeque;
@@ -44,9 +43,11 @@ final class ServiceNames {
     private boolean asking;
 
     private final Function<String, CompletionStage<JsonNode>> services;
+    private final Function<JsonNode, ServiceDetail> read;
 
     /** @param services returns the services that match a filter and that this identity may use */
-    ServiceNames(Function<String, CompletionStage<JsonNode>> services) {
+    ServiceNames(Function<String, CompletionStage<JsonNode>> services, Function<JsonNode, ServiceDetail> read) {
+        this.read = read;
         this.services = services;
     }
 
@@ -101,7 +102,7 @@ final class ServiceNames {
                 .thenCompose(services)
                 .thenApply(data -> {
                     Map<String, ServiceDetail> byName = new HashMap<>();
-                    data.forEach(item -> byName.put(item.path("name").asText(), ApiAnswers.service(item)));
+                    data.forEach(item -> byName.put(item.path("name").asText(), read.apply(item)));
                     return byName;
                 });
     }

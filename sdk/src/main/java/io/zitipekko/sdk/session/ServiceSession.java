@@ -11,7 +11,7 @@ import java.util.Objects;
 /**
  * The permission to dial or to bind one service, with its token for edge routers (protocol/05 section 9).
  *
- * @param token secret that edge routers check; the SDK does not read it
+ * @param token secret that edge routers check; the SDK does not read it. Empty if no controller was asked
  * @param edgeRouters edge routers that accept the token
  * @param apiSession API session to which the service session belongs
  */
@@ -46,6 +46,16 @@ public record ServiceSession(
         }
         return new ServiceSession(
                 data.path("id").asText(""), type, token, ApiAnswers.edgeRouters(data.path("edgeRouters")), apiSession);
+    }
+
+    /** Stands in for a bind session at routers that need none. */
+    static ServiceSession unissued(List<EdgeRouterDetail> edgeRouters, ApiSession apiSession) {
+        return new ServiceSession("", Type.BIND, "", edgeRouters, apiSession);
+    }
+
+    /** Whether a controller has issued it, so that it has a token. */
+    public boolean isIssued() {
+        return !token.isEmpty();
     }
 
     /** A copy with the current state of the API session. */

@@ -23,11 +23,13 @@ import org.junit.jupiter.api.Test;
 class ServiceNamesTest {
     private final List<String> filters = new ArrayList<>();
     private final List<CompletableFuture<JsonNode>> answers = new ArrayList<>();
-    private final ServiceNames names = new ServiceNames(filter -> {
-        filters.add(filter);
-        answers.add(new CompletableFuture<>());
-        return answers.get(answers.size() - 1);
-    });
+    private final ServiceNames names = new ServiceNames(
+            filter -> {
+                filters.add(filter);
+                answers.add(new CompletableFuture<>());
+                return answers.get(answers.size() - 1);
+            },
+            ApiAnswers::service);
 
     @Test
     void requestsANameAtOnce() {

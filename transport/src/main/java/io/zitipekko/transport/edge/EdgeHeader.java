@@ -91,6 +91,9 @@ public final class EdgeHeader {
     public static final int TRACE_CONTEXT = 1990;
     /** bool on Bind: the SDK is ready for BindSuccess at any time. Our own; OpenZiti's nodes ignore it. */
     public static final int READY_FOR_BIND_SUCCESS = 1991;
+    /** bool in a router's Result: a Bind may name its service in {@link #SERVICE_ID}, and have no token. Our own. */
+    public static final int BINDS_WITHOUT_SESSION = 1992;
+
     /** bool: a router asks a controller about a host, not about a dialer. Our own. */
     public static final int PEER_HOSTS = 1995;
 

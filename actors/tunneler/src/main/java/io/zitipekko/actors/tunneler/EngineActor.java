@@ -1,6 +1,5 @@
 package io.zitipekko.actors.tunneler;
 
-import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.health.ServerProbes;
 import io.zitipekko.actors.tunneler.host.HostSettings;
 import io.zitipekko.actors.tunneler.host.ServerDialer;
@@ -54,7 +53,7 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
     private final Optional<ActorRef<TunnelHosting.Command>> hosting;
     private final Optional<ActorRef<ServicePorts.Command>> ports;
     private Map<EngineState.Entry, ServedIdentity> known = Map.of();
-    
+
     /** The end of the pause after the last comparison, by {@link System#nanoTime}. */
     private long restsUntil = System.nanoTime();
 
@@ -106,7 +105,8 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
 
     private Behavior<Command> onChanged() {
         if (!timers.isTimerActive(Signal.COMPARE)) {
-            timers.startSingleTimer(Signal.COMPARE, Duration.ofNanos(Math.max(SETTLING.toNanos(), restsUntil - System.nanoTime())));
+            timers.startSingleTimer(
+                    Signal.COMPARE, Duration.ofNanos(Math.max(SETTLING.toNanos(), restsUntil - System.nanoTime())));
         }
         return this;
     }

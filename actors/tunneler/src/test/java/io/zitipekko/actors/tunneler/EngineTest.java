@@ -298,12 +298,21 @@ final class EngineTest {
         alice.intercept("kept", intercept("kept.test", ""));
         alice.intercept("moved", intercept("old.test", ""));
         await().until(() -> engine.dials().table().named("moved").isPresent());
-        var before = engine.dials().table().named("kept").orElseThrow().intercept().orElseThrow();
+        var before =
+                engine.dials().table().named("kept").orElseThrow().intercept().orElseThrow();
 
         alice.intercept("moved", intercept("new.test", ""));
 
-        await().untilAsserted(() -> assertThat(engine.dials().table().named("moved").orElseThrow().intercept().orElseThrow().names()).containsExactly("new.test"));
-        assertThat(engine.dials().table().named("kept").orElseThrow().intercept()).containsSame(before);
+        await().untilAsserted(() -> assertThat(engine.dials()
+                        .table()
+                        .named("moved")
+                        .orElseThrow()
+                        .intercept()
+                        .orElseThrow()
+                        .names())
+                .containsExactly("new.test"));
+        assertThat(engine.dials().table().named("kept").orElseThrow().intercept())
+                .containsSame(before);
     }
 
     @Test

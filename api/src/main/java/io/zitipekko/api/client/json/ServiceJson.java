@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.ConfigTypeId;
+import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.api.entity.Links;
@@ -50,10 +51,25 @@ public final class ServiceJson {
                 PostureQueries.add(queries, asker, service.id(), type, view);
             }
         }
+        if (bindsOnAllRouters(identity, service, view)) {
+            out.put("bindOnAllRouters", true);
+        }
         out.set("postureQueries", queries);
         out.set("configs", service.configs().isEmpty() ? NullNode.getInstance() : Shapes.texts(service.configs()));
         out.set("config", config(service, identity, configTypes, view));
         return out;
+    }
+
+    /**
+     * Our own field, which spares a host one request for each service: it may bind at every router in its list. An
+     * administrator's list also has routers that it may not use.
+     */
+    private static boolean bindsOnAllRouters(Identity identity, Service service, ModelView view) {
+        PolicyIndex policies = view.policies();
+        return !identity.admin()
+                && policies.allows(identity.id(), service.id(), PolicyType.BIND)
+                && policies.routers(identity.id(), service.id()).size()
+                        == policies.routers(identity.id()).size();
     }
 
     /** The data of the configs, by the names of their types. The identity's overrides replace the service's own configs. */

@@ -23,6 +23,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +62,10 @@ public final class SdkOverlay implements Overlay {
     private volatile Supplier<Catalog> catalog = () -> Catalog.unavailable("no controller has listed its services yet");
     private volatile Set<TransportAddress> nodes = Set.of();
 
+    // Guarded by this. The SDK passes on the same object for a service that has not changed.
+    private IdentityHashMap<ServiceDetail, Service> converted = new IdentityHashMap<>();
+    private @Nullable IdentityDetail convertedFor;
+
     private SdkOverlay(ActorSystem<?> system, ZitiContext ziti, boolean named) {
         this.system = system;
         this.ziti = ziti;
@@ -75,8 +81,8 @@ public final class SdkOverlay implements Overlay {
                 .runForeach(
                         now -> {
                             // The engine converts it, once for many changes, and not on the event loop.
-                            overlay.catalog =
-                                    () -> catalog(now.second(), now.first().services());
+                            overlay.catalog = () ->
+                                    overlay.catalog(now.second(), now.first().services());
                             overlay.listeners.forEach(Runnable::run);
                         },
                         system);
@@ -103,7 +109,14 @@ public final class SdkOverlay implements Overlay {
         return overlay;
     }
 
-    private static Catalog catalog(IdentityDetail identity, List<ServiceDetail> services) {
+    private synchronized Catalog catalog(IdentityDetail identity, List<ServiceDetail> services) {
+        IdentityHashMap<ServiceDetail, Service> before =
+                identity.equals(convertedFor) ? converted : new IdentityHashMap<>();
+        IdentityHashMap<ServiceDetail, Service> now = new IdentityHashMap<>();
+        services.forEach(service ->
+                now.put(service, before.containsKey(service) ? before.get(service) : service(identity, service)));
+        converted = now;
+        convertedFor = identity;
         return new Catalog(
                 identity.name(),
                 JSON.createObjectNode()
@@ -112,7 +125,7 @@ public final class SdkOverlay implements Overlay {
                 new Rank(
                         identity.defaultCost(),
                         Precedence.valueOf(identity.defaultPrecedence().name())),
-                services.stream().map(service -> service(identity, service)).toList(),
+                services.stream().map(now::get).toList(),
                 Optional.empty());
     }
 
@@ -174,7 +187,6 @@ public final class SdkOverlay implements Overlay {
 
     @Override
     public Terminator host(Binding binding, Consumer<IncomingDial> clients) {
-        return new SdkTerminator(
-                system, ziti, binding, named, client -> clients.accept(new SdkDial(system, client, failures)));
+        return new SdkTerminator(ziti, binding, named, client -> clients.accept(new SdkDial(system, client, failures)));
     }
 }

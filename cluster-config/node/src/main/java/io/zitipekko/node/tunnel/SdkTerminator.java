@@ -2,6 +2,7 @@ package io.zitipekko.node.tunnel;
 
 import io.zitipekko.actors.tunneler.overlay.Binding;
 import io.zitipekko.actors.tunneler.overlay.Terminator;
+import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.IncomingConnection;
@@ -9,12 +10,7 @@ import io.zitipekko.sdk.host.LiveBinding;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.Explanation;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.stream.KillSwitches;
-import org.apache.pekko.stream.UniqueKillSwitch;
-import org.apache.pekko.stream.javadsl.Sink;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,38 +18,24 @@ import org.slf4j.LoggerFactory;
 final class SdkTerminator implements Terminator {
     private static final Logger LOG = LoggerFactory.getLogger(SdkTerminator.class);
 
-    private final ActorSystem<?> system;
     private final ZitiContext ziti;
     private final boolean announced;
     private final Consumer<IncomingConnection> clients;
 
     // Guarded by this.
     private Binding binding;
-    private Bind bind;
-
-    /** @param bound completes when the first router has it */
-    private record Bind(CompletableFuture<LiveBinding> bound, UniqueKillSwitch end) {
-        Optional<LiveBinding> live() {
-            return bound.isDone() && !bound.isCompletedExceptionally() ? Optional.of(bound.join()) : Optional.empty();
-        }
-    }
+    private LiveBinding live;
 
     /** @param announced whether the log says when it is hosted */
-    SdkTerminator(
-            ActorSystem<?> system,
-            ZitiContext ziti,
-            Binding binding,
-            boolean announced,
-            Consumer<IncomingConnection> clients) {
-        this.system = system;
+    SdkTerminator(ZitiContext ziti, Binding binding, boolean announced, Consumer<IncomingConnection> clients) {
         this.ziti = ziti;
         this.announced = announced;
         this.clients = clients;
         this.binding = binding;
-        this.bind = bind(binding);
+        this.live = bind(binding);
     }
 
-    private Bind bind(Binding wanted) {
+    private LiveBinding bind(Binding wanted) {
         String service = wanted.service().name();
         BindOptions options = BindOptions.DEFAULTS
                 .withCost(wanted.rank().cost())
@@ -62,16 +44,10 @@ final class SdkTerminator implements Terminator {
                 .withMaxRouters(wanted.maxRouters())
                 .withKeepsTrying(true)
                 .withDecidesItself(true);
-        Bind started = ziti.bind(service, options)
-                .viaMat(
-                        KillSwitches.<IncomingConnection>single(),
-                        (bound, end) ->
-                                new Bind(bound.thenApply(LiveBinding::of).toCompletableFuture(), end))
-                .to(Sink.foreach(this::serve))
-                .run(system);
-        var unused = started.bound().thenAccept(live -> (announced ? LogLine.info(LOG) : LogLine.debug(LOG))
+        LiveBinding started = TunnelerView.of(ziti).host(service, options, this::serve);
+        started.whenBound().thenAccept(bound -> (announced ? LogLine.info(LOG) : LogLine.debug(LOG))
                 .serviceName(service)
-                .log("service {} is hosted on routers {}", service, live.routers()));
+                .log("service {} is hosted on routers {}", service, bound.routers()));
         return started;
     }
 
@@ -98,30 +74,26 @@ final class SdkTerminator implements Terminator {
                 || before.service().requiresVerification() != other.service().requiresVerification()
                 || before.maxRouters() != other.maxRouters()) {
             close();
-            bind = bind(other);
+            live = bind(other);
         } else if (!before.rank().equals(other.rank())) {
-            var unused = bind.bound().thenAcceptAsync(this::tellRank, system.executionContext());
+            live.update(other.rank().cost(), precedence(other));
         }
-    }
-
-    private synchronized void tellRank(LiveBinding live) {
-        live.update(binding.rank().cost(), precedence(binding));
     }
 
     @Override
     public synchronized void reportHealth(boolean passed) {
-        bind.live().ifPresent(live -> live.reportHealth(passed));
+        live.reportHealth(passed);
     }
 
     @Override
     public synchronized Optional<String> problem() {
-        return bind.live().filter(live -> !live.routers().isEmpty()).isPresent()
+        return !live.routers().isEmpty()
                 ? Optional.empty()
                 : Optional.of("it is not bound at any router (the log has the reason)");
     }
 
     @Override
     public synchronized void close() {
-        bind.end().shutdown();
+        live.unbind();
     }
 }

@@ -30,6 +30,9 @@ public interface DialAuthorizer {
      */
     DialDecision decide(String accessToken, IdentityId said, ServiceId service, RouterId router);
 
+    /** Decides a bind without a service session. The router has already checked the posture, as for a dial. */
+    DialDecision decideBind(String accessToken, ServiceId service, RouterId router);
+
     /**
      * Whether a decision must first verify a signature, which may take a millisecond.
      *

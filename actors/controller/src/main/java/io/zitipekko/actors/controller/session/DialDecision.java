@@ -18,7 +18,7 @@ public sealed interface DialDecision {
     /**
      * The use is permitted. Session and identity come from the tokens, never from the router's claims.
      *
-     * @param sessionId id of the service session; null for a dial without one
+     * @param sessionId id of the service session; null for a dial or bind without one
      * @param right the right that must last as long as the circuit or terminator
      */
     record Allowed(

@@ -220,6 +220,11 @@ final class TestFabric implements AutoCloseable {
                     }
 
                     @Override
+                    public DialDecision decideBind(String accessToken, ServiceId service, RouterId router) {
+                        return authorizer.decide(accessToken, "", PolicyType.BIND, router);
+                    }
+
+                    @Override
                     public DialDecision confirm(DialDecision.Allowed allowed, PolicyType type, RouterId router) {
                         return confirmation.apply(allowed);
                     }

@@ -2,6 +2,8 @@ package io.zitipekko.actors.router.edge;
 
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.router.edge.host.HostChannel;
 import io.zitipekko.actors.router.edge.host.HostedServices;
@@ -69,12 +71,12 @@ final class BindHandler {
                                     + MAX_HEADERS + ")"));
             return;
         }
-        Optional<ServiceSessionClaims> checked = check(owner, request, connId);
+        Optional<Grant> checked = check(owner, request, connId);
         if (checked.isEmpty()) {
             return;
         }
-        ServiceSessionClaims claims = checked.get();
-        if (claims.type() != PolicyType.BIND) {
+        Grant grant = checked.get();
+        if (grant.type() != PolicyType.BIND) {
             reply(request, Refusals.refused(connId, "rejecting bind, invalid session type. expected Bind, got Dial"));
             return;
         }
@@ -93,7 +95,7 @@ final class BindHandler {
         Optional<byte[]> key = headers.bytes(EdgeHeader.PUBLIC_KEY);
         boolean mustEncrypt = services.parts()
                 .model()
-                .service(claims.serviceId())
+                .service(grant.service())
                 .map(RouterDataModel.ServiceEntry::encryptionRequired)
                 .orElse(false);
         if (mustEncrypt && key.isEmpty()) {
@@ -106,9 +108,8 @@ final class BindHandler {
                             "encryption required on service, terminator did not send public header"));
             return;
         }
-        Grant grant = new Grant(PolicyType.BIND, claims.serviceId(), claims.sessionId(), request.bodyText());
         if (!grant.judge(services.access(), owner)) {
-            reply(request, Refusals.denied(connId, services.access().of(owner, claims.serviceId(), PolicyType.BIND)));
+            reply(request, Refusals.denied(connId, services.access().of(owner, grant.service(), PolicyType.BIND)));
             return;
         }
         if (services.parts().controllers().connected().isEmpty()) {
@@ -183,8 +184,16 @@ final class BindHandler {
         request.headers().int32(EdgeHeader.CONN_ID).ifPresent(connId -> check(owner, request, connId));
     }
 
-    /** The claims of the token in the body. Empty if a refusal was sent. */
-    private Optional<ServiceSessionClaims> check(EdgeSession owner, Message request, int connId) {
+    /**
+     * The right that the request claims: by the token in its body, or by the service that it names (protocol/02 section
+     * 9.7). Empty if a refusal was sent.
+     */
+    private Optional<Grant> check(EdgeSession owner, Message request, int connId) {
+        Optional<String> named = request.headers().string(EdgeHeader.SERVICE_ID).filter(EntityId::isPossible);
+        // Only with an access token does the router check policies and posture itself.
+        if (named.isPresent() && request.body().isEmpty() && owner.kind() == EdgeSession.Kind.OIDC) {
+            return Optional.of(Grant.byPolicies(PolicyType.BIND, new ServiceId(named.get())));
+        }
         String token = request.body().size() > MAX_TOKEN ? "" : request.bodyText();
         if (token.chars().filter(c -> c == '.').count() != 2) {
             reply(
@@ -198,7 +207,7 @@ final class BindHandler {
                 reply(request, Refusals.refused(connId, "invalid session"));
                 return Optional.empty();
             }
-            return Optional.of(claims);
+            return Optional.of(new Grant(claims.type(), claims.serviceId(), claims.sessionId(), token));
         } catch (InvalidTokenException e) {
             reply(request, Refusals.refused(connId, e.getMessage()));
             return Optional.empty();

@@ -177,7 +177,7 @@ final class DialHandler {
                     Refusals.refused(connId, EdgeErrorCode.INVALID_SERVICE, RetryHint.DEFAULT, "service not found"));
             return;
         }
-        Grant grant = Grant.toDial(service.get());
+        Grant grant = Grant.byPolicies(PolicyType.DIAL, service.get());
         if (!grant.judge(services.access(), owner)) {
             reply(request, Refusals.denied(connId, services.access().of(owner, service.get(), PolicyType.DIAL)));
             return;

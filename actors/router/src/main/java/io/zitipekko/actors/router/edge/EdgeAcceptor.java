@@ -11,6 +11,7 @@ import io.zitipekko.transport.channel.hello.Hello;
 import io.zitipekko.transport.channel.hello.HelloAnswer;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.channel.message.Capabilities;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeHeader;
@@ -74,8 +75,16 @@ final class EdgeAcceptor implements ChannelAcceptor {
         }
         HelloAnswer answer = leaf.isEmpty()
                 ? new HelloAnswer.Drop("no client certificate")
-                : new HelloAnswer.Accept(proven(hello, leaf.get()), resultHeaders);
+                : new HelloAnswer.Accept(proven(hello, leaf.get()), offer());
         return CompletableFuture.completedFuture(answer);
+    }
+
+    private Headers offer() {
+        return services.parts().controllers().allHave(CapabilityLevel.EXTENDED)
+                ? resultHeaders.toBuilder()
+                        .bool(EdgeHeader.BINDS_WITHOUT_SESSION, true)
+                        .build()
+                : resultHeaders;
     }
 
     private void refused(TlsPeer peer, String who, String reason) {

@@ -200,7 +200,8 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
     /** The service in a request's token, as far as the token is valid. */
     private Optional<ServiceId> requestedService(EdgeSession owner, Message request) {
         RouterDataModel model = services.parts().model();
-        if (request.contentType() == EdgeContentType.CONNECT_V2) {
+        if (request.contentType() == EdgeContentType.CONNECT_V2
+                || request.body().isEmpty()) {
             return request.headers()
                     .string(EdgeHeader.SERVICE_ID)
                     .filter(EntityId::isPossible)

@@ -16,6 +16,7 @@ import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.XgressAddress;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,6 +55,47 @@ final class HostingTest extends EdgeTestBase {
         assertThat(terminator.getPrecedenceValue()).isEqualTo(1);
         assertThat(terminator.getPeerDataMap()).containsKey(EdgeHeader.PUBLIC_KEY);
         assertThat(terminator.getApiSessionToken()).isEqualTo("host-token");
+    }
+
+    @Test
+    void onlyAnAccessTokenWithABindPolicyBindsWithoutAServiceSession() {
+        Headers service = Headers.builder().string(EdgeHeader.SERVICE_ID, "svc").build();
+        assertRefused(world.host().bind(1, "", service), null, null, "token is malformed");
+        assertThat(code(byAccessToken("client", world.clientLeaf).bind(1, "", service)))
+                .isEqualTo(14);
+        TestSdk host = byAccessToken("host", world.hostLeaf);
+
+        for (int id = 1; id <= 2; id++) {
+            host.bind(id, "", service);
+            assertThat(host.next(id).contentType()).isEqualTo(EdgeContentType.BIND_SUCCESS);
+        }
+
+        assertThat(world.controllers.terminators()).hasSize(2).allSatisfy(id -> {
+            assertThat(world.controllers.terminator(id).getServiceId()).isEqualTo("svc");
+            assertThat(world.controllers.terminator(id).getSessionToken()).isEmpty();
+        });
+    }
+
+    @Test
+    void aControllerOfAnEarlierReleaseMakesHostsBindWithAServiceSession() {
+        world.controllers.current = true;
+        TestSdk host = byAccessToken("host", world.hostLeaf);
+        host.bind(1, "", Headers.builder().string(EdgeHeader.SERVICE_ID, "svc").build());
+        host.next(1);
+        world.controllers.reconnect();
+        await().atMost(TestSdk.SOON).until(() -> world.controllers.created.get() == 2);
+
+        world.controllers.current = false;
+        world.controllers.reconnect();
+
+        assertRefused(host.next(1), 3, 2, "needs a service session");
+    }
+
+    private TestSdk byAccessToken(String identity, X509Certificate leaf) {
+        return world.hostRouter.open(
+                world.accessToken(
+                        "oidc-" + identity, identity, leaf, Instant.now().plus(EdgeWorld.DAY)),
+                leaf);
     }
 
     @Test

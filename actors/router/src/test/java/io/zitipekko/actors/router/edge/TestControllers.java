@@ -8,6 +8,7 @@ import io.zitipekko.actors.router.NoControllerException;
 import io.zitipekko.actors.router.Registration;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
@@ -70,6 +71,9 @@ final class TestControllers implements ControllerClient {
     volatile boolean answersTwice;
     /** Whether this is OpenZiti's own controller. */
     volatile boolean openZitis;
+    /** Whether all controllers are of this release. */
+    volatile boolean current;
+
     /** Whether circuits begin at the last router, too, and cross no link. */
     volatile boolean withinOneRouter;
 
@@ -278,6 +282,11 @@ final class TestControllers implements ControllerClient {
     @Override
     public Set<ControllerId> connected() {
         return connected ? Set.of(TestRouter.CONTROLLER) : Set.of();
+    }
+
+    @Override
+    public boolean allHave(CapabilityLevel level) {
+        return current;
     }
 
     @Override

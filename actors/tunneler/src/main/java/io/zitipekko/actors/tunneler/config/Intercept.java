@@ -121,7 +121,9 @@ public record Intercept(
         List<String> domains = new ArrayList<>();
         List<Network> networks = new ArrayList<>();
         for (String address : addresses) {
-            if (address.contains("/") || address.contains(":") || NUMERIC.matcher(address).matches()) {
+            if (address.contains("/")
+                    || address.contains(":")
+                    || NUMERIC.matcher(address).matches()) {
                 networks.add(Network.parse(address));
             } else if (address.startsWith("*.")) {
                 domains.add(name(address.substring(2), address));

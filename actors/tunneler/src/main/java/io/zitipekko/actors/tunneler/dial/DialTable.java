@@ -82,8 +82,10 @@ public final class DialTable {
                                 .filter(Service::mayDial)
                                 .sorted(Comparator.comparing(Service::name))
                                 .map(service -> named(service.name())
-                                        .filter(known -> known.service().configs().equals(service.configs()))
-                                        .map(known -> new DialedService(identity, service, known.options(), known.intercept(), known.problem()))
+                                        .filter(known ->
+                                                known.service().configs().equals(service.configs()))
+                                        .map(known -> new DialedService(
+                                                identity, service, known.options(), known.intercept(), known.problem()))
                                         .orElseGet(() -> DialedService.of(identity, service, intercepts))))
                         .toList());
     }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param unhosted the services that an identity may bind and that have none
  * @param configs the usable configs of each service
  */
-record WantedTerminators(Map<Place, Wanted> terminators, List<Unhosted> unhosted, Map<Service, List<HostTerminator>> configs) {
+record WantedTerminators(
+        Map<Place, Wanted> terminators, List<Unhosted> unhosted, Map<Service, List<HostTerminator>> configs) {
     static final WantedTerminators NONE = new WantedTerminators(Map.of(), List.of(), Map.of());
 
     /** What stays the same while a terminator changes. */
@@ -44,7 +45,8 @@ record WantedTerminators(Map<Place, Wanted> terminators, List<Unhosted> unhosted
         return wanted;
     }
 
-    private void add(ServedIdentity identity, Service service, HostSettings settings, @Nullable List<HostTerminator> known) {
+    private void add(
+            ServedIdentity identity, Service service, HostSettings settings, @Nullable List<HostTerminator> known) {
         List<HostTerminator> read;
         try {
             read = known == null ? settings.terminators().apply(service) : known;

@@ -132,10 +132,7 @@ public record PolicyDialAuthorizer(
         try {
             owner = tokenSessions.resolve(accessToken);
         } catch (InvalidTokenException e) {
-            return denied(
-                    new Parties(Optional.empty(), service.value()),
-                    Refusal.INVALID_API_SESSION,
-                    "the access token is not valid: " + e.getMessage());
+            return invalid(e, service);
         }
         Parties parties = Parties.of(owner.identity().id(), service.value());
         if (!owner.identity().id().equals(said)) {
@@ -161,6 +158,42 @@ public record PolicyDialAuthorizer(
     public boolean mustVerify(String apiSessionToken, String serviceSessionToken) {
         return TokenSessions.isSigned(apiSessionToken) && !tokenSessions.remembers(apiSessionToken)
                 || !serviceSessionToken.isEmpty() && !tokens.signatures().remembers(serviceSessionToken);
+    }
+
+    @Override
+    public DialDecision decideBind(String accessToken, ServiceId service, RouterId router) {
+        DialDecision decision = judgeBind(accessToken, service, router);
+        return decision instanceof DialDecision.Denied denied ? early(denied, accessToken) : decision;
+    }
+
+    private DialDecision judgeBind(String accessToken, ServiceId service, RouterId router) {
+        AuthenticatedSession owner;
+        try {
+            owner = tokenSessions.resolve(accessToken);
+        } catch (InvalidTokenException e) {
+            return invalid(e, service);
+        }
+        ModelView view = model.view();
+        Optional<Service> known = view.get(Services.TYPE, service);
+        if (known.isEmpty()) {
+            return denied(
+                    Parties.of(owner.identity().id(), service.value()),
+                    Refusal.INVALID_SERVICE,
+                    "service '" + service + "' does not exist");
+        }
+        SessionAccess right = TokenSessions.right(owner.access().orElseThrow());
+        return judge(
+                view,
+                new DialDecision.Allowed(owner.session(), owner.identity(), known.get(), null, right),
+                PolicyType.BIND,
+                router);
+    }
+
+    private static DialDecision invalid(InvalidTokenException reason, ServiceId service) {
+        return denied(
+                new Parties(Optional.empty(), service.value()),
+                Refusal.INVALID_API_SESSION,
+                "the access token is not valid: " + reason.getMessage());
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.zitipekko.actors.router.edge.session.Refusals;
 import io.zitipekko.actors.router.edge.session.ServiceAccess;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorResult;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Response;
@@ -106,6 +107,10 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
 
     private static final StructuredError SESSION_REMOVED =
             StructuredError.of(EdgeErrorCode.INVALID_SESSION, RetryHint.START_OVER, "service session removed");
+    private static final StructuredError SESSION_NEEDED = StructuredError.of(
+            EdgeErrorCode.INVALID_SESSION,
+            RetryHint.START_OVER,
+            "a controller of an earlier release needs a service session");
     private static final StructuredError ACCESS_LOST =
             StructuredError.of(EdgeErrorCode.ACCESS_DENIED, RetryHint.START_OVER, "bind access lost");
     private static final StructuredError ENCRYPTION_CHANGED = StructuredError.of(
@@ -359,8 +364,12 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
     }
 
     private Behavior<Command> onControllerConnected(ControllerConnected connected) {
+        boolean needsSessions = !controllers.allHave(CapabilityLevel.EXTENDED);
         hostings.all().forEach(hosting -> {
-            if (hosting.established || !hosting.asked) {
+            if (needsSessions && !hosting.terminator.grant().isOfSession()) {
+                // That controller's refusal would count as a lost right, and end the open connections too.
+                end(hosting.terminator, SESSION_NEEDED, SESSION_NEEDED.message());
+            } else if (hosting.established || !hosting.asked) {
                 creations.add(hosting.terminator.id());
             }
         });

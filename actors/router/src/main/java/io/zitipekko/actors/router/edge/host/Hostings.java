@@ -44,10 +44,12 @@ final class Hostings {
 
     private record Listener(ByteString id, IdentityId identity, ServiceId service) {}
 
+    private record ConnId(HostChannel connection, int id) {}
+
     private final Map<String, Hosting> byId = new LinkedHashMap<>();
     /**
-     * The terminators' ids for each channel, identity, API session, service, service session (by id and token) and
-     * listener.
+     * The terminators' ids for each channel, connection id, identity, API session, service, service session (by id and
+     * token) and listener.
      */
     private final Map<Object, Set<String>> byConcern = new HashMap<>();
 
@@ -83,11 +85,14 @@ final class Hostings {
     private static List<Object> concerns(HostedTerminator t) {
         List<Object> concerns = new ArrayList<>(List.of(
                 t.connection(),
+                new ConnId(t.connection(), t.connId()),
                 t.owner().identityId(),
                 t.owner().apiSessionId(),
-                t.grant().service(),
-                t.grant().session().value(),
-                t.grant().token()));
+                t.grant().service()));
+        if (t.grant().isOfSession()) {
+            concerns.add(t.grant().session().value());
+            concerns.add(t.grant().token());
+        }
         if (t.listenerId() != null) {
             concerns.add(listener(t, t.listenerId()));
         }
@@ -124,7 +129,7 @@ final class Hostings {
 
     /** The terminators of a channel with this connection id. */
     List<HostedTerminator> of(HostChannel connection, int connId) {
-        return of(connection).stream().filter(t -> t.connId() == connId).toList();
+        return concerning(Set.of(new ConnId(connection, connId)));
     }
 
     /** The terminators of an API session. */

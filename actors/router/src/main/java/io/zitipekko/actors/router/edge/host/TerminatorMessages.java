@@ -26,7 +26,8 @@ public final class TerminatorMessages {
                 .setPrecedence(TerminatorPrecedence.forNumber(t.precedence().ordinal()))
                 .setInstanceId(t.instanceId())
                 .setInstanceSecret(ByteString.copyFrom(t.instanceSecret().toArrayUnsafe()))
-                .setApiSessionToken(t.apiSessionToken());
+                .setApiSessionToken(t.apiSessionToken())
+                .setServiceId(serviceWithoutSession(t));
         if (t.publicKey() != null) {
             request.putPeerData(
                     EdgeHeader.PUBLIC_KEY, ByteString.copyFrom(t.publicKey().toArrayUnsafe()));
@@ -52,8 +53,13 @@ public final class TerminatorMessages {
                         .setUpdateCost(cost)
                         .setUpdatePrecedence(precedence)
                         .setApiSessionToken(t.apiSessionToken())
+                        .setServiceId(serviceWithoutSession(t))
                         .build()
                         .toByteArray());
+    }
+
+    private static String serviceWithoutSession(HostedTerminator t) {
+        return t.grant().isOfSession() ? "" : t.grant().service().value();
     }
 
     /** The answer to a bind. The listener is registered, and its terminator follows. */

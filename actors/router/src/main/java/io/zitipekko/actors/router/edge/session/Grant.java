@@ -6,8 +6,8 @@ import io.zitipekko.actors.model.id.SessionId;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 
 /**
- * The right behind a connection or listener: to dial or to bind one service. It comes from a service session or, for a
- * dial with an access token, from the policies alone.
+ * The right behind a connection or listener: to dial or to bind one service. It comes from a service session or, with an
+ * access token, from the policies alone.
  *
  * <p>The router's copy of the model may be older than the controller's decision about a legacy session. So a right
  * counts as lost only if the copy contained it before. {@link #judge} remembers that.
@@ -28,9 +28,9 @@ public final class Grant {
         this.token = token;
     }
 
-    /** A dial without a service session. */
-    public static Grant toDial(ServiceId service) {
-        return new Grant(PolicyType.DIAL, service, NO_SESSION, "");
+    /** A dial or bind without a service session. */
+    public static Grant byPolicies(PolicyType type, ServiceId service) {
+        return new Grant(type, service, NO_SESSION, "");
     }
 
     /** Whether the right comes from a service session. If not, {@link #session} and {@link #token} have no meaning. */

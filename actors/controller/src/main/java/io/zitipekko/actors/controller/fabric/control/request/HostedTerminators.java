@@ -103,8 +103,8 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
     /** @param retries how often to look again for an unknown session, which another controller may have made a moment ago */
     private void create(ConnectedRouter router, Message message, CreateTerminatorV2Request request, int retries) {
         Refusal refusal = null;
-        DialDecision decision = authorizer.decide(
-                request.getApiSessionToken(), request.getSessionToken(), PolicyType.BIND, router.id());
+        DialDecision decision =
+                decide(router, request.getApiSessionToken(), request.getSessionToken(), request.getServiceId());
         if (decision instanceof DialDecision.Denied denied) {
             if (denied.early() && retries > 0) {
                 LATER.execute(() -> create(router, message, request, retries - 1));
@@ -145,6 +145,13 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
                     .setRetryHint(refusal.hint().code());
         }
         router.reply(message, ControlContentType.CREATE_TERMINATOR_V2_RESPONSE, answer.build());
+    }
+
+    /** @param service counts only without a session token */
+    private DialDecision decide(ConnectedRouter router, String apiSessionToken, String sessionToken, String service) {
+        return sessionToken.isEmpty() && EntityId.isPossible(service)
+                ? authorizer.decideBind(apiSessionToken, new ServiceId(service), router.id())
+                : authorizer.decide(apiSessionToken, sessionToken, PolicyType.BIND, router.id());
     }
 
     /** Checks again: the right may have been revoked before this terminator was registered. */
@@ -269,8 +276,12 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
     }
 
     private void update(ConnectedRouter router, Message message, UpdateTerminatorRequest request) {
-        Refusal refusal =
-                notOf(router, request.getTerminatorId(), request.getApiSessionToken(), request.getSessionToken());
+        Refusal refusal = notOf(
+                router,
+                request.getTerminatorId(),
+                request.getApiSessionToken(),
+                request.getSessionToken(),
+                request.getServiceId());
         if (refusal == null) {
             refusal = change(
                     request.getTerminatorId(),
@@ -284,7 +295,7 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
     private void remove(ConnectedRouter router, Message message) throws InvalidProtocolBufferException {
         RemoveTerminatorRequest request = RemoveTerminatorRequest.parseFrom(message.bodyBytes());
         Refusal refusal =
-                notOf(router, request.getTerminatorId(), request.getApiSessionToken(), request.getSessionToken());
+                notOf(router, request.getTerminatorId(), request.getApiSessionToken(), request.getSessionToken(), "");
         if (refusal == null) {
             state.terminators().soft().remove(new TerminatorId(request.getTerminatorId()));
         }
@@ -292,12 +303,13 @@ public record HostedTerminators(ControlContext state, DialAuthorizer authorizer,
     }
 
     /** The reason why this session may not change the terminator; null if it may. */
-    private @Nullable Refusal notOf(ConnectedRouter router, String id, String apiSessionToken, String sessionToken) {
+    private @Nullable Refusal notOf(
+            ConnectedRouter router, String id, String apiSessionToken, String sessionToken, String service) {
         Optional<Terminator> own = own(router, id);
         if (own.isEmpty()) {
             return unknown(id);
         }
-        DialDecision decision = authorizer.decide(apiSessionToken, sessionToken, PolicyType.BIND, router.id());
+        DialDecision decision = decide(router, apiSessionToken, sessionToken, service);
         if (decision instanceof DialDecision.Denied denied) {
             return refusal(denied);
         }
