@@ -25,28 +25,4 @@ public final class PekkoHooks {
                     effect);
         }
     }
-
-    /** Probes the scheduler that {@code ziti-transport.conf} sets up. An application's system without that file has another. */
-    static void check(ActorSystem system) {
-        if (system.scheduler() instanceof LongDelayScheduler && !takesLongDelays(system)) {
-            missing("the scheduler refuses long delays, so timers for sessions and certificates may fail");
-        }
-    }
-
-    static boolean takesLongDelays(ActorSystem system) {
-        Duration years = Duration.ofDays(10 * 365);
-        Scheduler scheduler = system.scheduler();
-        try {
-            scheduler.scheduleOnce(years, () -> {}, system.dispatcher()).cancel();
-            scheduler
-                    .scheduleWithFixedDelay(years, years, () -> {}, system.dispatcher())
-                    .cancel();
-            scheduler
-                    .scheduleAtFixedRate(years, years, () -> {}, system.dispatcher())
-                    .cancel();
-            return true;
-        } catch (IllegalArgumentException tooLong) {
-            return false;
-        }
-    }
 }

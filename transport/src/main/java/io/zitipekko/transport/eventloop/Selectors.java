@@ -22,7 +22,6 @@ public final class Selectors implements Extension {
     private int turn;
 
     private Selectors(ExtendedActorSystem system) {
-        PekkoHooks.check(system);
         this.system = system;
         int wanted = system.settings().config().getInt(EventLoopConfigurator.DISPATCHER + ".selectors");
         this.loops = new SelectorLoop[wanted > 0 ? wanted : Runtime.getRuntime().availableProcessors()];

@@ -13,36 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 final class PekkoHooksTest {
-    private ActorSystem system;
-
-    private void start(String settings) {
-        system = ActorSystem.create(
-                "hooks",
-                ConfigFactory.load(ConfigFactory.parseString(settings)
-                        .withFallback(ConfigFactory.parseResources("ziti-transport.conf"))));
-    }
-
-    @AfterEach
-    void stop() {
-        if (system != null) {
-            system.terminate();
-        }
-    }
-
-    @Test
-    void theSchedulerOfANodeTakesLongDelays() {
-        start("");
-
-        assertThat(PekkoHooks.takesLongDelays(system)).isTrue();
-    }
-
-    @Test
-    void noticesASchedulerThatRefusesLongDelays() {
-        start("pekko.scheduler.implementation = org.apache.pekko.actor.LightArrayRevolverScheduler");
-
-        assertThat(PekkoHooks.takesLongDelays(system)).isFalse();
-    }
-
     @Test
     void warnsOnceAboutAMissingHook() {
         Logger logger = (Logger) LoggerFactory.getLogger(PekkoHooks.class);

@@ -11,7 +11,7 @@ import io.zitipekko.transport.channel.frame.FrameBatch;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
-import io.zitipekko.transport.eventloop.LongDelayScheduler;
+import io.zitipekko.transport.eventloop.TicklessScheduler;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -198,7 +198,7 @@ public final class UnderlayGroup implements Channel {
         try {
             call.run();
         } catch (RuntimeException e) {
-            if (LongDelayScheduler.isShutdown(e)) {
+            if (TicklessScheduler.isShutdown(e)) {
                 close("the actor system is terminating");
                 return;
             }
