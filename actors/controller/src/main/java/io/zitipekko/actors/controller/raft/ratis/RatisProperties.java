@@ -61,7 +61,8 @@ final class RatisProperties {
         SizeInBytes largest = SizeInBytes.valueOf(LogEntry.MAX_BYTES + 64 * 1024);
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("8MB"));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
-        RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("8MB"));
+        // All of it is always resident. Ratis needs room for the largest entry with its length and checksum.
+        RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(largest.getSize() + 8));
         // This is also the limit for one entry. A message must fit into Artery's frame for large messages.
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, largest);
         // With the default heap, arrays of 512 KB and more take regions of their own, and many collections.
