@@ -1,5 +1,7 @@
 package io.zitipekko.api.specification;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.api.entity.Lists;
 import io.zitipekko.api.entity.Shapes;
@@ -31,7 +33,10 @@ public final class SpecificationRoutes {
     private static final String HTML = "text/html";
 
     /** The documents by id, in the order of the APIs. */
-    private final Map<String, byte[]> documents = new LinkedHashMap<>();
+    private final Map<String, Supplier<ObjectNode>> documents = new LinkedHashMap<>();
+
+    /** Few people ever ask, so a document is written at its first request. */
+    private final Map<String, byte[]> written = new ConcurrentHashMap<>();
 
     private final Instant started;
 
@@ -56,7 +61,7 @@ public final class SpecificationRoutes {
                 ApiRoutes own = specifications.below(path, id);
                 operations.addAll(own.operations());
                 specifications.documents.put(
-                        id, Json.write(Specification.of(id, context.settings().version(), path, operations)));
+                        id, () -> Specification.of(id, context.settings().version(), path, operations));
                 out.add(own);
             }
         });
@@ -76,7 +81,7 @@ public final class SpecificationRoutes {
                         "swagger.json",
                         Access.ANONYMOUS,
                         ApiHandler.direct(request ->
-                                ApiResponse.bytes(200, ApiResponse.JSON, Objects.requireNonNull(documents.get(id)))))
+                                ApiResponse.bytes(200, ApiResponse.JSON, bytes(id))))
                 .get(
                         "docs",
                         Access.ANONYMOUS,
@@ -106,9 +111,13 @@ public final class SpecificationRoutes {
     }
 
     private ApiResponse document(RequestContext request) {
-        byte[] document = Objects.requireNonNull(documents.get(known(request)));
+        byte[] document = bytes(known(request));
         boolean yaml = request.accepts(YAML) && !request.accepts(ApiResponse.JSON);
         return ApiResponse.bytes(200, yaml ? YAML : ApiResponse.JSON, document);
+    }
+
+    private byte[] bytes(String id) {
+        return written.computeIfAbsent(id, unwritten -> Json.write(Objects.requireNonNull(documents.get(id)).get()));
     }
 
     private String known(RequestContext request) {

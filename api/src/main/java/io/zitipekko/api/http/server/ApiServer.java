@@ -1,5 +1,6 @@
 package io.zitipekko.api.http.server;
 
+import org.apache.pekko.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.api.http.ApiContext;
@@ -54,6 +55,12 @@ public final class ApiServer {
         return new ApiServer(context, apis)::connection;
     }
 
+    /** Initializes Pekko HTTP, which the first server and its first connection would do otherwise. Blocks. */
+    public static void prepare(ActorSystem<?> system) {
+        ServerSettings settings = ServerSettings.create(system.classicSystem());
+        Http.get(system).serverLayer(settings);
+    }
+
     private Flow<ByteString, ByteString, NotUsed> connection(TlsPeer peer) {
         ConnectionGuard.Exchange exchange = new ConnectionGuard.Exchange();
         Flow<HttpRequest, HttpResponse, NotUsed> answers = Flow.<HttpRequest>create()
@@ -71,20 +78,11 @@ public final class ApiServer {
                     return response;
                 });
         BidiFlow<HttpResponse, ByteString, ByteString, HttpRequest, NotUsed> bytes =
-                http.serverLayer(httpSettings).atop(plain());
+                http.serverLayer(httpSettings).atop(DecryptedHttp.plain());
         return BidiFlow.fromGraph(ConnectionGuard.of(limits, exchange))
                 .atop(bytes.reversed())
                 .join(answers)
                 .async(DISPATCHER);
-    }
-
-    /**
-     * The TLS layer that Pekko HTTP requires. It does nothing, because TLS is already done. The cast is safe: {@code SessionBytes} are
-     * {@code SslTlsInbound}, but Java's generics cannot express that.
-     */
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    private static BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> plain() {
-        return (BidiFlow) TLSPlacebo.getInstance();
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.zitipekko.api.http.server;
 
+import org.apache.pekko.stream.TLSProtocol.SessionBytes;
+import org.apache.pekko.stream.TLSProtocol.SendBytes;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -43,9 +45,13 @@ public final class DecryptedHttp {
                 .join(answers);
     }
 
-    /** The TLS layer that Pekko HTTP requires. It does nothing, because TLS is already done. */
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    private static BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> plain() {
-        return (BidiFlow) TLSPlacebo.getInstance();
+    /**
+     * The TLS layer that Pekko HTTP requires. It does nothing, because TLS is already done. Pekko's {@code TLSPlacebo}
+     * would read all of the system's CAs for a dummy session, which only settings that are off here look at.
+     */
+    static BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> plain() {
+        return BidiFlow.fromFlows(
+                Flow.<SslTlsOutbound>create().collectType(SendBytes.class).map(SendBytes::bytes),
+                Flow.<ByteString>create().map(bytes -> new SessionBytes(null, bytes)));
     }
 }
