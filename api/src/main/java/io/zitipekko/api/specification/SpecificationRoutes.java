@@ -1,7 +1,5 @@
 package io.zitipekko.api.specification;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.api.entity.Lists;
 import io.zitipekko.api.entity.Shapes;
@@ -21,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Offers a document for each edge API of a listener, for people who load it into a tool (protocol/06 section 6.16). The
@@ -80,8 +80,7 @@ public final class SpecificationRoutes {
                 .get(
                         "swagger.json",
                         Access.ANONYMOUS,
-                        ApiHandler.direct(request ->
-                                ApiResponse.bytes(200, ApiResponse.JSON, bytes(id))))
+                        ApiHandler.direct(request -> ApiResponse.bytes(200, ApiResponse.JSON, bytes(id))))
                 .get(
                         "docs",
                         Access.ANONYMOUS,
@@ -117,7 +116,10 @@ public final class SpecificationRoutes {
     }
 
     private byte[] bytes(String id) {
-        return written.computeIfAbsent(id, unwritten -> Json.write(Objects.requireNonNull(documents.get(id)).get()));
+        return written.computeIfAbsent(
+                id,
+                unwritten ->
+                        Json.write(Objects.requireNonNull(documents.get(id)).get()));
     }
 
     private String known(RequestContext request) {

@@ -1,6 +1,5 @@
 package io.zitipekko.command;
 
-import com.typesafe.config.ConfigFactory;
 import io.zitipekko.command.application.HostCommand;
 import io.zitipekko.command.application.ProxyCommand;
 import io.zitipekko.command.cluster.AgentCommand;
@@ -31,6 +30,7 @@ import io.zitipekko.command.server.ServerCommand;
 import io.zitipekko.command.tunnel.ExecCommand;
 import io.zitipekko.command.tunnel.TunnelCommand;
 import io.zitipekko.command.up.UpCommand;
+import io.zitipekko.node.HeadStart;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.engine.EngineSignatures;
@@ -135,11 +135,8 @@ public final class Main {
             System.setProperty(ProcessLog.LEVEL, "DEBUG");
         }
         ProcessLog.start();
-        if (node) {
-            // Pekko's defaults are thousands of lines. Reading them meanwhile shortens the start.
-            Thread reader = new Thread(ConfigFactory::defaultReference, "configuration");
-            reader.setDaemon(true);
-            reader.start();
+        if (node && command.get(1).equals("run")) {
+            HeadStart.beforeArguments();
         }
         if (usesProxyOfEnvironment(args)) {
             EnvironmentProxy.install(System.getenv());

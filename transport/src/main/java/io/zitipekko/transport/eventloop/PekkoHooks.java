@@ -1,9 +1,6 @@
 package io.zitipekko.transport.eventloop;
 
 import io.zitipekko.transport.retry.LogOnce;
-import java.time.Duration;
-import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.Scheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

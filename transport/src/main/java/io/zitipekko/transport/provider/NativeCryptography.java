@@ -63,6 +63,13 @@ public final class NativeCryptography {
         return true;
     }
 
+    /** Loads the native library for a later {@link #install}, which reports any fault. Blocks, and changes no choice. */
+    public static void preload() {
+        if (NATIVE.equals(System.getProperty(PROPERTY, NATIVE)) && isOnClassPath()) {
+            Corretto.provider();
+        }
+    }
+
     /** The JVM loads the provider together with this class, so it must not be needed where the provider is missing. */
     private static final class Corretto {
         static @Nullable Throwable fault() {

@@ -4,31 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.apache.pekko.actor.Scheduler;
-import scala.runtime.BoxedUnit;
+import com.typesafe.config.ConfigFactory;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.Scheduler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.ExecutionContext;
-import scala.concurrent.duration.FiniteDuration;
+import scala.runtime.BoxedUnit;
 
 class TicklessSchedulerTest {
     private static final ExecutionContext SAME_THREAD = ExecutionContext.fromExecutor(Runnable::run);
 
-    private final ActorSystem system = ActorSystem.create(
-            "timers", ConfigFactory.load(ConfigFactory.parseResourcesAnySyntax("ziti-transport")));
+    private final ActorSystem system =
+            ActorSystem.create("timers", ConfigFactory.load(ConfigFactory.parseResourcesAnySyntax("ziti-transport")));
 
     @AfterEach
     void stop() throws Exception {
@@ -159,7 +158,8 @@ class TicklessSchedulerTest {
     void theThreadSleepsWhileNoTimerIsDue() throws Exception {
         CompletableFuture<Long> before = new CompletableFuture<>();
         CompletableFuture<Long> after = new CompletableFuture<>();
-        try (TicklessScheduler scheduler = new TicklessScheduler(system.settings().config(), system.log(), Thread::new)) {
+        try (TicklessScheduler scheduler =
+                new TicklessScheduler(system.settings().config(), system.log(), Thread::new)) {
             scheduler.scheduleOnce(Duration.ofMillis(1), () -> before.complete(sleepsOfThisThread()), SAME_THREAD);
             scheduler.scheduleOnce(Duration.ofMillis(200), () -> after.complete(sleepsOfThisThread()), SAME_THREAD);
 

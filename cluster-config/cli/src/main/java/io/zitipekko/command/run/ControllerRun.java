@@ -3,6 +3,7 @@ package io.zitipekko.command.run;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.node.HeadStart;
 import io.zitipekko.node.controller.ControllerNode;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -38,6 +39,7 @@ public final class ControllerRun {
      * @param ready is called after each start
      */
     public int run(BiConsumer<ControllerConfig, ControllerNode> ready) {
+        HeadStart.ofController();
         while (true) {
             ControllerConfig config = ControllerConfigReader.read(file);
             config.warnings().forEach(LOG::warn);

@@ -2,6 +2,7 @@ package io.zitipekko.command.run;
 
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.config.RouterConfigReader;
+import io.zitipekko.node.HeadStart;
 import io.zitipekko.node.router.RouterNode;
 import io.zitipekko.transport.logging.LogLine;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ public final class RouterRun {
      * @param ready is called after each start, when the listeners are open
      */
     public int run(BiConsumer<RouterSettings, RouterNode> ready) {
+        HeadStart.ofRouter();
         while (true) {
             List<String> warnings = new ArrayList<>();
             RouterSettings settings = RouterConfigReader.readForRun(file, warnings);

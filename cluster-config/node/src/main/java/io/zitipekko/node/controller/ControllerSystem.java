@@ -15,6 +15,7 @@ import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.actors.controller.raft.member.RemovalQuestion;
 import io.zitipekko.actors.token.SigningKey;
 import io.zitipekko.actors.token.SigningKeys;
+import io.zitipekko.api.http.server.ApiServer;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.NodeException;
@@ -47,6 +48,7 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 
@@ -152,9 +154,13 @@ final class ControllerSystem {
                                 started),
                         "ziti",
                         setup(file, former));
+        // While the log is being read. The listeners wait for it, because two threads may deadlock in Scala's
+        // initializers.
+        CompletableFuture<Void> http = CompletableFuture.runAsync(
+                () -> ApiServer.prepare(system), system.dispatchers().lookup(DispatcherSelector.blocking()));
         var unused = model.thenAccept(log -> LogNames.addController(log::view, system.getWhenTerminated()));
-        return started.thenCompose(
-                        running -> model.thenApply(log -> new ControllerSystem(system, log, running, file, door)))
+        return started.thenCompose(running ->
+                        model.thenCombine(http, (log, done) -> new ControllerSystem(system, log, running, file, door)))
                 .exceptionallyCompose(failure -> {
                     system.terminate();
                     unwatch(file);

@@ -22,7 +22,18 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.type.ApiSessions;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.ConfigTypes;
+import io.zitipekko.actors.model.type.EdgeRouterPolicies;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.EntityTypes;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,6 +43,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +79,23 @@ public final class ModelCodec {
             .build();
 
     private ModelCodec() {}
+
+    /** Builds the readers of the kinds that nearly every network has. They are most of the time for reading a small log. */
+    public static void prepare() {
+        Stream.of(
+                        AuthPolicies.TYPE,
+                        ConfigTypes.TYPE,
+                        Identities.TYPE,
+                        Authenticators.TYPE,
+                        Enrollments.TYPE,
+                        EdgeRouters.TYPE,
+                        Services.TYPE,
+                        ServicePolicies.TYPE,
+                        EdgeRouterPolicies.TYPE,
+                        ServiceEdgeRouterPolicies.TYPE,
+                        ApiSessions.TYPE)
+                .forEach(type -> MAPPER.readerFor(type.type()));
+    }
 
     /** A controller that is far behind gets the whole model, so values that a reader sets by itself are left out. */
     private static void include(MutableConfigOverride type, Include values) {
