@@ -1,7 +1,8 @@
 package io.zitipekko.management;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.sdk.json.JsonText;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.auth.SessionToken;
@@ -62,7 +63,7 @@ public final class ManagementClient {
 
     private static final Pattern NOT_IN_URL = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]|%(?!\\p{XDigit}{2})");
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private final ControllerAddresses controllers;
     private final List<Map.Entry<String, String>> credentials;
@@ -161,7 +162,7 @@ public final class ManagementClient {
     /** Logs in with a password and returns the session's token. */
     public static String login(String url, String caPem, String user, String password) {
         ManagementClient client = new ManagementClient(url, "", caPem);
-        ObjectNode body = JSON.createObjectNode().put("username", user).put("password", password);
+        ObjectNode body = JSON.objectNode().put("username", user).put("password", password);
         return client.send("POST", MANAGEMENT + "authenticate?method=password", body)
                 .path("token")
                 .asText();
@@ -232,9 +233,8 @@ public final class ManagementClient {
      * @param given whether the identity has this config from now on
      */
     public void overrideConfig(String identity, String service, String config, boolean given) {
-        String body = JSON.createArrayNode()
-                .add(JSON.createObjectNode().put("serviceId", service).put("configId", config))
-                .toString();
+        String body = JsonText.of(JSON.arrayNode()
+                .add(JSON.objectNode().put("serviceId", service).put("configId", config)));
         exchange(
                 given ? "POST" : "DELETE",
                 MANAGEMENT + "identities/" + identity + "/service-configs",
@@ -256,7 +256,7 @@ public final class ManagementClient {
         JsonNode answer = exchange(
                 "DELETE",
                 base + collection + "/" + id,
-                options == null ? null : options.toString(),
+                options == null ? null : JsonText.of(options),
                 "application/json",
                 Set.of(MISSING));
         if (!answer.has("error")) {
@@ -286,7 +286,7 @@ public final class ManagementClient {
                 .exchange(
                         method,
                         MANAGEMENT + path,
-                        body == null ? null : body.toString(),
+                        body == null ? null : JsonText.of(body),
                         "application/json",
                         Set.of(400, MISSING));
         JsonNode error = answer.path("error");
@@ -443,7 +443,7 @@ public final class ManagementClient {
     }
 
     private JsonNode exchange(String method, String path, @org.jspecify.annotations.Nullable ObjectNode body) {
-        return exchange(method, path, body == null ? null : body.toString(), "application/json");
+        return exchange(method, path, body == null ? null : JsonText.of(body), "application/json");
     }
 
     private JsonNode exchange(
@@ -472,7 +472,7 @@ public final class ManagementClient {
                 settings.sending(method, url + path, body);
                 HttpAnswer answer = http.sendAndWait(method, URI.create(url + escaped(path)), headers, body);
                 settings.results().accept(method + " " + url + path + ": " + answer.status());
-                JsonNode json = answer.body().isBlank() ? MissingNode.getInstance() : JSON.readTree(answer.body());
+                JsonNode json = answer.body().isBlank() ? MissingNode.getInstance() : JsonText.parse(answer.body());
                 boolean done = answer.status() < 300 || tolerated.contains(answer.status());
                 if (done || !ControllerAddresses.mayRepeat(method, answer.status(), answer.body())) {
                     controllers.use(url);

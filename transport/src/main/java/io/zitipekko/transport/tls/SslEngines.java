@@ -14,6 +14,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -48,6 +49,8 @@ public final class SslEngines {
      * Longer than a ticket may live. With this value the JDK sends no session tickets, which no client could use here.
      */
     private static final int NO_TICKETS_SECONDS = 604_801;
+
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]{1,63}(\\.[\\w-]{1,63}){0,126}");
 
     private SslEngines() {}
 
@@ -124,8 +127,10 @@ public final class SslEngines {
      */
     public static SNIServerName serverName(String host) {
         String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+        // IDN loads Unicode's tables even for a name that it leaves as it is.
+        String ascii = PLAIN_NAME.matcher(name).matches() ? name : IDN.toASCII(name);
         return new SNIServerName(
-                StandardConstants.SNI_HOST_NAME, IDN.toASCII(name).getBytes(StandardCharsets.US_ASCII)) {};
+                StandardConstants.SNI_HOST_NAME, ascii.getBytes(StandardCharsets.US_ASCII)) {};
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** Common part of the commands that change an entity. */
 public abstract class Change implements Runnable {
-    protected static final ObjectMapper JSON = Creation.JSON;
+    protected static final JsonNodeFactory JSON = Creation.JSON;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Name or id of the entity.")
     protected String entity = "";

@@ -74,7 +74,7 @@ public final class CreateCommand {
         @Override
         public void run() {
             prepare(jwt);
-            ObjectNode body = JSON.createObjectNode().put("name", named.name).put("isTunnelerEnabled", tunneler);
+            ObjectNode body = JSON.objectNode().put("name", named.name).put("isTunnelerEnabled", tunneler);
             fields.addTo(body);
             body.set("roleAttributes", texts(attributes.orEmpty()));
             appData.addTo(body);
@@ -100,7 +100,7 @@ public final class CreateCommand {
         @Override
         public void run() {
             prepare(jwt);
-            ObjectNode body = JSON.createObjectNode().put("name", named.name);
+            ObjectNode body = JSON.objectNode().put("name", named.name);
             String id = create("transit-routers", fields.addTo(body).body());
             jwt.write(
                     client().get("transit-routers/" + id).path("enrollmentJwt").asText(), this::say);
@@ -117,7 +117,7 @@ public final class CreateCommand {
 
         @Override
         public void run() {
-            ObjectNode body = JSON.createObjectNode()
+            ObjectNode body = JSON.objectNode()
                     .put("name", named.name)
                     .put("encryptionRequired", true)
                     .put("terminatorStrategy", "smartrouting");
@@ -158,7 +158,7 @@ public final class CreateCommand {
             if (data.isEmpty() == file.toString().isEmpty()) {
                 throw new CommandFailure("pass the config data either as JSON after the type, or with -f FILE");
             }
-            ObjectNode body = JSON.createObjectNode().put("name", name);
+            ObjectNode body = JSON.objectNode().put("name", name);
             body.set("data", data.isEmpty() ? objectIn(file) : object("the config data", data));
             body.put("configTypeId", client().resolve("config-types", type));
             create("configs", body);
@@ -185,7 +185,7 @@ public final class CreateCommand {
 
         @Override
         public void run() {
-            ObjectNode body = JSON.createObjectNode().put("name", named.name);
+            ObjectNode body = JSON.objectNode().put("name", named.name);
             if (!file.toString().isEmpty()) {
                 body.set("schema", objectIn(file));
             } else if (!schema.isEmpty()) {
@@ -219,7 +219,7 @@ public final class CreateCommand {
         @Override
         public void run() {
             ManagementClient client = client();
-            ObjectNode body = JSON.createObjectNode()
+            ObjectNode body = JSON.objectNode()
                     .put("service", client.resolve("services", service))
                     .put("router", client.resolveRouter(router))
                     .put("binding", defaultBinding())

@@ -48,7 +48,7 @@ final class CreateIdentity extends Creation.Tagged {
         ManagementClient client = client();
         String method = user.isBlank() ? "ott" : "updb";
         ObjectNode body =
-                JSON.createObjectNode().put("name", name).put("type", "Default").put("isAdmin", admin);
+                JSON.objectNode().put("name", name).put("type", "Default").put("isAdmin", admin);
 
         if (user.isBlank()) {
             body.putObject("enrollment").put(method, true);

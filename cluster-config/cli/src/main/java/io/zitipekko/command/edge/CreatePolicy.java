@@ -51,7 +51,7 @@ abstract class CreatePolicy extends Creation.Tagged {
 
         @Override
         public void run() {
-            createPolicy("service-policies", JSON.createObjectNode().put("type", type), identities, services, checks);
+            createPolicy("service-policies", JSON.objectNode().put("type", type), identities, services, checks);
         }
     }
 
@@ -68,7 +68,7 @@ abstract class CreatePolicy extends Creation.Tagged {
 
         @Override
         public void run() {
-            createPolicy("edge-router-policies", JSON.createObjectNode(), identities, routers);
+            createPolicy("edge-router-policies", JSON.objectNode(), identities, routers);
         }
     }
 
@@ -85,7 +85,7 @@ abstract class CreatePolicy extends Creation.Tagged {
 
         @Override
         public void run() {
-            createPolicy("service-edge-router-policies", JSON.createObjectNode(), services, routers);
+            createPolicy("service-edge-router-policies", JSON.objectNode(), services, routers);
         }
     }
 }

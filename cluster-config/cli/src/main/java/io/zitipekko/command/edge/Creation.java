@@ -2,7 +2,8 @@ package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.sdk.json.JsonText;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 /** Common part of the commands that create an entity. */
 public abstract class Creation implements Runnable {
-    protected static final ObjectMapper JSON = new ObjectMapper();
+    protected static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int MAX_JSON = 16 << 20;
 
     @Mixin
@@ -64,7 +65,7 @@ public abstract class Creation implements Runnable {
                     .ifPresent(option -> {
                         throw new CommandFailure("'" + option + "' is an option, not a tag: put KEY=VALUE before it");
                     });
-            ObjectNode all = json.isEmpty() ? JSON.createObjectNode() : object("--tags-json", json);
+            ObjectNode all = json.isEmpty() ? JSON.objectNode() : object("--tags-json", json);
             tags.forEach(all::put);
             body.set("tags", all);
         }
@@ -121,7 +122,7 @@ public abstract class Creation implements Runnable {
 
     /** Leaves out empty texts, which a surplus comma causes. */
     protected static ArrayNode texts(List<String> items) {
-        ArrayNode out = JSON.createArrayNode();
+        ArrayNode out = JSON.arrayNode();
         items.stream().map(String::strip).filter(s -> !s.isEmpty()).forEach(out::add);
         return out;
     }
@@ -129,7 +130,7 @@ public abstract class Creation implements Runnable {
     /** @param source names the text in error messages */
     public static ObjectNode object(String source, String text) {
         try {
-            JsonNode json = JSON.readTree(text);
+            JsonNode json = JsonText.parse(text);
             if (json instanceof ObjectNode object) {
                 return object;
             }

@@ -80,7 +80,7 @@ public final class FabricChange {
             change(
                     client,
                     "routers",
-                    fields.addTo(JSON.createObjectNode(), client)
+                    fields.addTo(JSON.objectNode(), client)
                             .put("fingerprint", fingerprint)
                             .body());
         }
@@ -96,7 +96,7 @@ public final class FabricChange {
             change(
                     client().inFabric(),
                     "services",
-                    fields.addTo(JSON.createObjectNode()).body());
+                    fields.addTo(JSON.objectNode()).body());
         }
     }
 

@@ -55,7 +55,7 @@ public final class FabricCreation {
         public void run() {
             X509Certificate certificate = certificate();
             String id = CertificateNames.commonName(certificate);
-            ObjectNode body = JSON.createObjectNode()
+            ObjectNode body = JSON.objectNode()
                     .put("id", id)
                     .put("name", name.isEmpty() ? id : name)
                     .put("fingerprint", Fingerprint.of(certificate).hex())
@@ -85,7 +85,7 @@ public final class FabricCreation {
         public void run() {
             create(
                     "services",
-                    fields.addTo(JSON.createObjectNode().put("name", named.name))
+                    fields.addTo(JSON.objectNode().put("name", named.name))
                             .body());
         }
     }

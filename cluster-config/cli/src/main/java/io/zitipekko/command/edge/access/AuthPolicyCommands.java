@@ -156,7 +156,7 @@ public final class AuthPolicyCommands {
 
         @Override
         public void run() {
-            ObjectNode body = JSON.createObjectNode().put("name", named.name);
+            ObjectNode body = JSON.objectNode().put("name", named.name);
             new Given(body)
                     .put("primary.cert.allowed", false)
                     .put("primary.cert.allowExpiredCerts", false)
@@ -182,7 +182,7 @@ public final class AuthPolicyCommands {
         @Override
         public void run() {
             ManagementClient client = client();
-            change(client, COLLECTION, fields.addTo(JSON.createObjectNode(), client));
+            change(client, COLLECTION, fields.addTo(JSON.objectNode(), client));
         }
     }
 }

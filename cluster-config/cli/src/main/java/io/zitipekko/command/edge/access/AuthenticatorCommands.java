@@ -49,7 +49,7 @@ public final class AuthenticatorCommands {
         @Override
         public void run() {
             ManagementClient client = client();
-            ObjectNode body = JSON.createObjectNode()
+            ObjectNode body = JSON.objectNode()
                     .put("method", "updb")
                     .put("identityId", client.resolve("identities", identity))
                     .put("username", user)

@@ -151,7 +151,7 @@ public final class CaCommands {
 
         @Override
         public void run() {
-            ObjectNode body = JSON.createObjectNode()
+            ObjectNode body = JSON.objectNode()
                     .put("name", named.name)
                     .put("certPem", pem(file))
                     .put("isAuthEnabled", false)
@@ -195,7 +195,7 @@ public final class CaCommands {
         @Override
         public void run() {
             ManagementClient client = client();
-            ObjectNode body = fields.addTo(JSON.createObjectNode())
+            ObjectNode body = fields.addTo(JSON.objectNode())
                     .put("identityRoles", attributes)
                     .body();
             if (clear) {

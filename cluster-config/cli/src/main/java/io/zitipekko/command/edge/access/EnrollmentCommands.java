@@ -79,7 +79,7 @@ public final class EnrollmentCommands {
         void create(String method, Map<String, String> more) {
             prepare(jwt);
             ManagementClient client = client();
-            ObjectNode body = JSON.createObjectNode()
+            ObjectNode body = JSON.objectNode()
                     .put("method", method)
                     .put("identityId", client.resolve("identities", identity))
                     .put(

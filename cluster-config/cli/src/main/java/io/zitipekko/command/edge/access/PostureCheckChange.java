@@ -47,7 +47,7 @@ public final class PostureCheckChange {
 
         @Override
         public void run() {
-            change(client(), fields, JSON.createObjectNode());
+            change(client(), fields, JSON.objectNode());
         }
     }
 
@@ -58,7 +58,7 @@ public final class PostureCheckChange {
 
         @Override
         public void run() {
-            change(client(), fields, JSON.createObjectNode());
+            change(client(), fields, JSON.objectNode());
         }
     }
 
@@ -69,7 +69,7 @@ public final class PostureCheckChange {
 
         @Override
         public void run() {
-            change(client(), fields, JSON.createObjectNode());
+            change(client(), fields, JSON.objectNode());
         }
     }
 
@@ -94,7 +94,7 @@ public final class PostureCheckChange {
 
         @Override
         public void run() {
-            change(client(), fields, JSON.createObjectNode());
+            change(client(), fields, JSON.objectNode());
         }
     }
 
@@ -121,7 +121,7 @@ public final class PostureCheckChange {
             ManagementClient client = client();
             JsonNode now = client.get(COLLECTION + "/" + client.resolve(COLLECTION, entity));
             // Older controllers replace the whole program, so send its present fields, too.
-            ObjectNode body = JSON.createObjectNode();
+            ObjectNode body = JSON.objectNode();
             ObjectNode program = body.putObject("process");
             for (String field : List.of("osType", "path", "hashes", "signerFingerprint")) {
                 if (now.path("process").hasNonNull(field)) {

@@ -50,7 +50,7 @@ public final class PostureCheckCreation {
 
         @Override
         public void run() {
-            create(fields, JSON.createObjectNode());
+            create(fields, JSON.objectNode());
         }
     }
 
@@ -61,7 +61,7 @@ public final class PostureCheckCreation {
 
         @Override
         public void run() {
-            create(fields, JSON.createObjectNode());
+            create(fields, JSON.objectNode());
         }
     }
 
@@ -72,7 +72,7 @@ public final class PostureCheckCreation {
 
         @Override
         public void run() {
-            create(fields, JSON.createObjectNode());
+            create(fields, JSON.objectNode());
         }
     }
 
@@ -83,7 +83,7 @@ public final class PostureCheckCreation {
 
         @Override
         public void run() {
-            ObjectNode body = JSON.createObjectNode()
+            ObjectNode body = JSON.objectNode()
                     .put("timeoutSeconds", -1)
                     .put("promptOnWake", false)
                     .put("promptOnUnlock", false)
@@ -109,7 +109,7 @@ public final class PostureCheckCreation {
 
         @Override
         public void run() {
-            ObjectNode body = JSON.createObjectNode();
+            ObjectNode body = JSON.objectNode();
             body.putObject("process").put("osType", system).put("path", path).putArray("hashes");
             create(fields, body);
         }
@@ -160,7 +160,7 @@ public final class PostureCheckCreation {
                                 + " hash lists, " + signers.size()
                                 + " fingerprint lists (expected: one operating system per path, and at most one list of each kind)");
             }
-            ObjectNode body = JSON.createObjectNode().put("semantic", semantic);
+            ObjectNode body = JSON.objectNode().put("semantic", semantic);
             ArrayNode programs = body.putArray("processes");
             for (int i = 0; i < paths.size(); i++) {
                 ObjectNode program = programs.addObject()

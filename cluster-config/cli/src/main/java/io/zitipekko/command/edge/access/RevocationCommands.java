@@ -20,7 +20,7 @@ public final class RevocationCommands {
 
     abstract static class Revoking extends Creation.Tagged {
         void revoke(String type, String id) {
-            create("revocations", JSON.createObjectNode().put("type", type).put("id", id));
+            create("revocations", JSON.objectNode().put("type", type).put("id", id));
         }
     }
 

@@ -203,7 +203,7 @@ public final class SignerCommands {
                 throw new CommandFailure(
                         "add -a AUDIENCE: without it, tokens issued for other applications would be accepted too");
             }
-            ObjectNode body = JSON.createObjectNode()
+            ObjectNode body = JSON.objectNode()
                     .put("name", named.name)
                     .put("issuer", issuer)
                     .put("claimsProperty", "sub")
@@ -228,7 +228,7 @@ public final class SignerCommands {
         @Override
         public void run() {
             ManagementClient client = client();
-            ObjectNode body = fields.addTo(JSON.createObjectNode(), client);
+            ObjectNode body = fields.addTo(JSON.objectNode(), client);
             change(client, COLLECTION, new Given(body).put("issuer", issuer).body());
         }
     }

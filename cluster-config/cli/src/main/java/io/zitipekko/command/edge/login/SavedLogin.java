@@ -1,7 +1,6 @@
 package io.zitipekko.command.edge.login;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.transport.text.SavedText;
 import com.nimbusds.jwt.JWTParser;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.management.ManagementClient;
@@ -71,7 +70,7 @@ public record SavedLogin(
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SavedLogin.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int LARGEST_FILE = 16 << 20;
     /** Shortest remaining time of a token at the start of a command, so that it does not expire before the command ends. */
     private static final Duration LEAST = Duration.ofSeconds(60);
 
@@ -167,10 +166,7 @@ public record SavedLogin(
                     + (name.equals(LoginFiles.DEFAULT) ? "" : " -i " + name) + "' first");
         }
         try {
-            if (JSON.readTree(file.toFile()) instanceof ObjectNode stored) {
-                return JSON.treeToValue(stored.put("name", name), SavedLogin.class);
-            }
-            throw new IOException("it is not a JSON object");
+            return LoginJson.read(name, SavedText.read(file, LARGEST_FILE));
         } catch (IOException e) {
             throw new CommandFailure("the saved login in " + file + " cannot be read: log in again", e);
         }
@@ -384,9 +380,7 @@ public record SavedLogin(
     }
 
     void save() {
-        ObjectNode stored = JSON.valueToTree(this);
-        stored.remove(readOnly ? List.of("name") : List.of("name", "readOnly"));
-        PkiFolder.write(file(), stored.toString(), "rw-------");
+        PkiFolder.write(file(), LoginJson.of(this), "rw-------");
     }
 
     @Override

@@ -30,7 +30,7 @@ final class UpdateConfig extends Change.Tagged {
 
     /** The field with the JSON that the user gave, or no field. */
     private static ObjectNode read(String field, String text, Path file) {
-        ObjectNode body = JSON.createObjectNode();
+        ObjectNode body = JSON.objectNode();
         boolean inFile = !file.toString().isEmpty();
         if (inFile && !text.isEmpty()) {
             throw new CommandFailure("--data and --json-file are mutually exclusive");

@@ -27,7 +27,7 @@ final class UpdateIdentity extends Change.Tagged {
     @Override
     public void run() {
         ManagementClient client = client();
-        ObjectNode body = fields.addTo(JSON.createObjectNode(), client);
+        ObjectNode body = fields.addTo(JSON.objectNode(), client);
         if (disabled == null) {
             change(client, "identities", body);
             return;
@@ -35,7 +35,7 @@ final class UpdateIdentity extends Change.Tagged {
         String id = client.resolve("identities", entity);
         JsonNode answer = client.create(
                 "identities/" + id + (disabled ? "/disable" : "/enable"),
-                JSON.createObjectNode().put("durationMinutes", 0));
+                JSON.objectNode().put("durationMinutes", 0));
         addNameAndTags(body);
         report(body.isEmpty() ? answer : client.patch("identities", id, body), "identities");
     }

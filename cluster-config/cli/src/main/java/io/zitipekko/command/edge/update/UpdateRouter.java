@@ -63,7 +63,7 @@ final class UpdateRouter extends Change {
 
     @Override
     public void run() {
-        ObjectNode body = fields.addTo(JSON.createObjectNode())
+        ObjectNode body = fields.addTo(JSON.objectNode())
                 .put("roleAttributes", attributes.given())
                 .put("isTunnelerEnabled", tunneler)
                 .body();

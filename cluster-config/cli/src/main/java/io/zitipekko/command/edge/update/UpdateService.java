@@ -22,7 +22,7 @@ final class UpdateService extends Change.Tagged {
     @Override
     public void run() {
         ManagementClient client = client();
-        ObjectNode body = fields.addTo(JSON.createObjectNode(), client);
+        ObjectNode body = fields.addTo(JSON.objectNode(), client);
         if (!body.has("encryptionRequired")) {
             change(client, COLLECTION, body);
         } else {
@@ -35,7 +35,7 @@ final class UpdateService extends Change.Tagged {
     private void replace(ManagementClient client, ObjectNode changed) {
         String id = client.resolve(COLLECTION, entity);
         JsonNode before = client.get(COLLECTION + "/" + id);
-        ObjectNode whole = JSON.createObjectNode();
+        ObjectNode whole = JSON.objectNode();
         for (String field : FIELDS) {
             if (before.hasNonNull(field)) {
                 whole.set(field, before.get(field));

@@ -28,7 +28,7 @@ public class UpdateTerminator extends Change.Tagged {
         change(
                 client,
                 "terminators",
-                fields.addTo(JSON.createObjectNode())
+                fields.addTo(JSON.objectNode())
                         .put("router", router == null ? null : client.resolveRouter(router))
                         .put("address", address)
                         .body());

@@ -16,6 +16,6 @@ final class UpdateTransitRouter extends Change.Tagged {
         change(
                 client(),
                 "transit-routers",
-                fields.addTo(JSON.createObjectNode()).body());
+                fields.addTo(JSON.objectNode()).body());
     }
 }
