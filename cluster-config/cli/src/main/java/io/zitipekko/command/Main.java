@@ -98,6 +98,12 @@ public final class Main {
             "edge fabric ops login list ls create update delete invite expose unexpose explain status revoke export plan apply"
                     .split(" "));
 
+    static {
+        // Picocli would look for Groovy, and load the classes of types that no option has.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
+    }
+
     private Main() {}
 
     /** What {@code --version} prints. */
@@ -123,9 +129,6 @@ public final class Main {
         if (System.getProperty(SERVER_EXTENSIONS) == null) {
             System.setProperty(SERVER_EXTENSIONS, "server_name");
         }
-        // Picocli would look for Groovy, and load the classes of types that no option has.
-        System.setProperty("picocli.disable.closures", "true");
-        System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
         List<String> command = Shortcuts.usual(args);
         if (Set.of("quickstart", "exec").contains(command.get(0))) {
             QuickstartCommand.quietenNodes();
