@@ -2,12 +2,12 @@ package io.zitipekko.management;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.zitipekko.sdk.json.JsonText;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.sdk.login.ControllerSite;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.TrustAnchors;
@@ -233,8 +233,8 @@ public final class ManagementClient {
      * @param given whether the identity has this config from now on
      */
     public void overrideConfig(String identity, String service, String config, boolean given) {
-        String body = JsonText.of(JSON.arrayNode()
-                .add(JSON.objectNode().put("serviceId", service).put("configId", config)));
+        String body = JsonText.of(
+                JSON.arrayNode().add(JSON.objectNode().put("serviceId", service).put("configId", config)));
         exchange(
                 given ? "POST" : "DELETE",
                 MANAGEMENT + "identities/" + identity + "/service-configs",

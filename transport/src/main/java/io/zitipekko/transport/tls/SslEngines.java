@@ -129,8 +129,7 @@ public final class SslEngines {
         String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
         // IDN loads Unicode's tables even for a name that it leaves as it is.
         String ascii = PLAIN_NAME.matcher(name).matches() ? name : IDN.toASCII(name);
-        return new SNIServerName(
-                StandardConstants.SNI_HOST_NAME, ascii.getBytes(StandardCharsets.US_ASCII)) {};
+        return new SNIServerName(StandardConstants.SNI_HOST_NAME, ascii.getBytes(StandardCharsets.US_ASCII)) {};
     }
 
     /**

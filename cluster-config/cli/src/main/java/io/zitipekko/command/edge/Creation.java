@@ -2,9 +2,8 @@ package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.zitipekko.sdk.json.JsonText;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
@@ -12,6 +11,7 @@ import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;

@@ -85,8 +85,7 @@ public final class FabricCreation {
         public void run() {
             create(
                     "services",
-                    fields.addTo(JSON.objectNode().put("name", named.name))
-                            .body());
+                    fields.addTo(JSON.objectNode().put("name", named.name)).body());
         }
     }
 

@@ -70,13 +70,19 @@ public final class DeferredLogback implements SLF4JServiceProvider {
     /** A logger from before the start. It hands each line to Logback's logger of its name. */
     @SuppressWarnings("serial") // never serialized
     private static final class EarlyLogger extends LegacyAbstractLogger {
+        private volatile @Nullable Logger target;
+
         EarlyLogger(String name) {
             this.name = name;
         }
 
         private Logger target() {
-            ILoggerFactory running = logback;
-            return (running == null ? started() : running).getLogger(name);
+            Logger known = target;
+            if (known == null) {
+                known = started().getLogger(name);
+                target = known;
+            }
+            return known;
         }
 
         @Override

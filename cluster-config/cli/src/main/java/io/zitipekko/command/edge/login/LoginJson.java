@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The file format of a {@link SavedLogin}. Written by hand, because an {@code ObjectMapper} would slow every command by a fifth. */
+/** The file format of a {@link SavedLogin}. Written by hand, because an {@code ObjectMapper} would slow every command by a tenth of a second. */
 final class LoginJson {
     private static final Set<String> FIELDS = Set.of(
             "url", "token", "caPem", "provider", "refreshToken", "secondToken", "keyFiles", "others", "readOnly");

@@ -1,6 +1,5 @@
 package io.zitipekko.command.edge.login;
 
-import io.zitipekko.transport.text.SavedText;
 import com.nimbusds.jwt.JWTParser;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.management.ManagementClient;
@@ -16,6 +15,7 @@ import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
+import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -22,8 +22,7 @@ abstract class UpdatePolicy extends Change.Tagged {
 
     void update(String collection, PolicyRoles... roles) {
         ManagementClient client = client();
-        ObjectNode body =
-                new Given(JSON.objectNode()).put("semantic", semantic).body();
+        ObjectNode body = new Given(JSON.objectNode()).put("semantic", semantic).body();
         for (PolicyRoles each : roles) {
             each.addTo(body, client);
         }

@@ -13,9 +13,6 @@ final class UpdateTransitRouter extends Change.Tagged {
 
     @Override
     public void run() {
-        change(
-                client(),
-                "transit-routers",
-                fields.addTo(JSON.objectNode()).body());
+        change(client(), "transit-routers", fields.addTo(JSON.objectNode()).body());
     }
 }

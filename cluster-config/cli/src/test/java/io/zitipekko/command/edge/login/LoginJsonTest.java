@@ -32,7 +32,8 @@ class LoginJsonTest {
         ObjectMapper earlier = new ObjectMapper();
         for (SavedLogin login : List.of(FULL, LEAST)) {
             ObjectNode ours = (ObjectNode) earlier.readTree(LoginJson.of(login));
-            String theirs = earlier.<ObjectNode>valueToTree(login).without("name").toString();
+            String theirs =
+                    earlier.<ObjectNode>valueToTree(login).without("name").toString();
 
             assertThat(ours.has("readOnly")).isEqualTo(login.readOnly());
             assertThat(earlier.treeToValue(ours.put("name", "work"), SavedLogin.class))
