@@ -11,6 +11,7 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>
     <maven.javadoc.skip>false</maven.javadoc.skip>
+    <sdk.max.bytes>47500000</sdk.max.bytes>
     <!-- These tests use the JDK's cryptography, as applications do. Only the second compiler makes its AES-GCM quick, so it gets the hottest code. -->
     <surefire.jvm.extra>-XX:TieredStopAtLevel=4 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</surefire.jvm.extra>
   </properties>
@@ -24,6 +25,8 @@
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-transport</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
@@ -56,6 +59,31 @@
                 <skipXmlReport>true</skipXmlReport>
                 <skipMarkdownReport>true</skipMarkdownReport>
               </parameter>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Every application carries these jars: docs/internals/decisions/0016-sdk-size-and-start.md -->
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <!-- That is for distributions. -->
+          <execution><id>libraries-without-signatures</id><phase>none</phase></execution>
+          <execution>
+            <id>size-in-applications</id>
+            <phase>verify</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <restrict id="jars">
+                  <path><path refid="maven.runtime.classpath"/><pathelement location="${project.build.directory}/${project.build.finalName}.jar"/></path>
+                  <type type="file"/>
+                </restrict>
+                <length property="bytes"><resources refid="jars"/></length>
+                <fail message="The SDK and its dependencies have ${bytes} bytes (expected: at most ${sdk.max.bytes}). Make a library that only nodes need optional.">
+                  <condition><length when="greater" length="${sdk.max.bytes}"><resources refid="jars"/></length></condition>
+                </fail>
+              </target>
             </configuration>
           </execution>
         </executions>

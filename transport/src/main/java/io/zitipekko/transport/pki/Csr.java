@@ -5,30 +5,22 @@ import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.pem.PemBlock;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.PublicKey;
-import java.security.interfaces.RSAKey;
-import java.security.spec.X509EncodedKeySpec;
+import java.security.Signature;
 import java.util.List;
-import java.util.Map;
 import javax.security.auth.x500.X500Principal;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
+import org.bouncycastle.asn1.ASN1Encoding;
+import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.DERSet;
+import org.bouncycastle.asn1.pkcs.Attribute;
+import org.bouncycastle.asn1.pkcs.CertificationRequest;
+import org.bouncycastle.asn1.pkcs.CertificationRequestInfo;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.ExtensionsGenerator;
-import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
-import org.bouncycastle.pkcs.PKCS10CertificationRequest;
-import org.bouncycastle.pkcs.PKCS10CertificationRequestBuilder;
-import org.bouncycastle.pkcs.PKCSException;
 
 /** A PKCS#10 certificate request that is signed by its own key (protocol/05 section 7.4). */
 public final class Csr {
@@ -36,18 +28,11 @@ public final class Csr {
     /** The type that Windows and {@code keytool} write. RFC 7468 section 7 gives it the same meaning. */
     private static final String OTHER_PEM_TYPE = "NEW CERTIFICATE REQUEST";
 
-    private static final int MIN_RSA_BITS = 2048;
-    private static final int MAX_RSA_BITS = 8192;
-    private static final Map<ASN1ObjectIdentifier, String> KEY_ALGORITHMS = Map.of(
-            PKCSObjectIdentifiers.rsaEncryption, "RSA",
-            X9ObjectIdentifiers.id_ecPublicKey, "EC",
-            EdECObjectIdentifiers.id_Ed25519, "Ed25519");
-
-    private final PKCS10CertificationRequest request;
+    private final CertificationRequest request;
     private final PublicKey publicKey;
     private final AlternativeNames requestedNames;
 
-    private Csr(PKCS10CertificationRequest request, PublicKey publicKey, AlternativeNames requestedNames) {
+    Csr(CertificationRequest request, PublicKey publicKey, AlternativeNames requestedNames) {
         this.request = request;
         this.publicKey = publicKey;
         this.requestedNames = requestedNames;
@@ -85,76 +70,43 @@ public final class Csr {
      * @throws InvalidCsrException naming the violated rule
      */
     public static Csr parse(byte[] der) throws InvalidCsrException {
-        try {
-            PKCS10CertificationRequest request = new PKCS10CertificationRequest(der);
-            PublicKey key = publicKey(request.getSubjectPublicKeyInfo());
-            if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key))) {
-                throw new InvalidCsrException("the CSR is not signed by its own key");
-            }
-            return new Csr(request, key, requestedNames(request));
-        } catch (IOException
-                | GeneralSecurityException
-                | OperatorCreationException
-                | PKCSException
-                | RuntimeException e) {
-            // Bouncy Castle throws many kinds of runtime exceptions for malformed requests.
-            throw new InvalidCsrException("the CSR cannot be read: " + e.getMessage(), e);
-        }
+        return CsrReader.read(der);
     }
 
     /** Creates a request and signs it with its own key. */
     public static Csr create(X500Principal subject, AlternativeNames names, KeyPair keys) {
         try {
-            PKCS10CertificationRequestBuilder builder = new PKCS10CertificationRequestBuilder(
+            CertificationRequestInfo info = new CertificationRequestInfo(
                     X500Name.getInstance(subject.getEncoded()),
-                    SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded()));
-            if (!names.isEmpty()) {
-                ExtensionsGenerator extensions = new ExtensionsGenerator();
-                extensions.addExtension(Extension.subjectAlternativeName, false, names.toAsn1());
-                builder.addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, extensions.generate());
-            }
-            PKCS10CertificationRequest request = builder.build(
-                    new JcaContentSignerBuilder(SignatureAlgorithms.of(keys.getPrivate())).build(keys.getPrivate()));
-            return new Csr(request, keys.getPublic(), names);
-        } catch (IOException | OperatorCreationException e) {
+                    SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded()),
+                    names.isEmpty() ? new DERSet() : new DERSet(extensionRequest(names)));
+            String algorithm = SignatureAlgorithms.of(keys.getPrivate());
+            Signature signer = Signature.getInstance(algorithm);
+            signer.initSign(keys.getPrivate());
+            signer.update(info.getEncoded(ASN1Encoding.DER));
+            return new Csr(
+                    new CertificationRequest(
+                            info, SignatureAlgorithms.identifier(algorithm), new DERBitString(signer.sign())),
+                    keys.getPublic(),
+                    names);
+        } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException("cannot create a CSR for " + subject, e);
         }
     }
 
-    private static PublicKey publicKey(SubjectPublicKeyInfo info)
-            throws InvalidCsrException, GeneralSecurityException, IOException {
-        String algorithm = KEY_ALGORITHMS.get(info.getAlgorithm().getAlgorithm());
-        if (algorithm == null) {
-            throw new InvalidCsrException(
-                    "the key's algorithm is " + info.getAlgorithm().getAlgorithm() + " (expected: EC, Ed25519 or RSA)");
-        }
-        PublicKey key = KeyFactory.getInstance(algorithm).generatePublic(new X509EncodedKeySpec(info.getEncoded()));
-        if (key instanceof RSAKey rsa) {
-            int bits = rsa.getModulus().bitLength();
-            if (bits < MIN_RSA_BITS || bits > MAX_RSA_BITS) {
-                throw new InvalidCsrException(
-                        "the RSA key has " + bits + " bits (expected: " + MIN_RSA_BITS + ".." + MAX_RSA_BITS + ")");
-            }
-        }
-        return key;
-    }
-
-    private static AlternativeNames requestedNames(PKCS10CertificationRequest request) {
-        Extensions extensions = request.getRequestedExtensions();
-        if (extensions == null) {
-            return AlternativeNames.NONE;
-        }
-        GeneralNames names = GeneralNames.fromExtensions(extensions, Extension.subjectAlternativeName);
-        return names == null ? AlternativeNames.NONE : AlternativeNames.fromAsn1(names);
+    private static Attribute extensionRequest(AlternativeNames names) throws IOException {
+        ExtensionsGenerator extensions = new ExtensionsGenerator();
+        extensions.addExtension(Extension.subjectAlternativeName, false, names.toAsn1());
+        return new Attribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, new DERSet(extensions.generate()));
     }
 
     public X500Principal subject() {
-        return CertificateSubject.principal(request.getSubject());
+        return CertificateSubject.principal(request.getCertificationRequestInfo().getSubject());
     }
 
     /** The CN of the subject; empty when there is none. */
     public String commonName() {
-        return CertificateNames.commonName(request.getSubject());
+        return CertificateNames.commonName(request.getCertificationRequestInfo().getSubject());
     }
 
     public PublicKey publicKey() {

@@ -1,7 +1,12 @@
 package io.zitipekko.transport.pki;
 
+import io.zitipekko.transport.identity.pem.Pem;
 import java.security.Key;
 import java.security.interfaces.ECKey;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /** Chooses the signature algorithm for a key. */
 final class SignatureAlgorithms {
@@ -20,6 +25,18 @@ final class SignatureAlgorithms {
             case "EdDSA", "Ed25519" -> "Ed25519";
             default ->
                 throw new IllegalArgumentException("key algorithm " + key.getAlgorithm() + " (expected: EC or RSA)");
+        };
+    }
+
+    /** The identifier for a result of {@link #of}. Only RSA has parameters (RFC 4055 section 5). */
+    static AlgorithmIdentifier identifier(String name) {
+        return switch (name) {
+            case "SHA256withRSA" ->
+                new AlgorithmIdentifier(PKCSObjectIdentifiers.sha256WithRSAEncryption, DERNull.INSTANCE);
+            case "SHA256withECDSA" -> new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
+            case "SHA384withECDSA" -> new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA384);
+            case "Ed25519" -> new AlgorithmIdentifier(Pem.ED25519);
+            default -> throw new IllegalArgumentException("signature algorithm " + name);
         };
     }
 }

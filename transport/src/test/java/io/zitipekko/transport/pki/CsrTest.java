@@ -10,7 +10,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.util.List;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.pkcs.CertificationRequest;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.Test;
 
 class CsrTest {
@@ -42,6 +47,28 @@ class CsrTest {
         assertThat(csr.publicKey()).isEqualTo(keys.getPublic());
         assertThat(csr.requestedNames()).isEqualTo(names);
         assertThat(csr.commonName()).isEqualTo("a, \"quoted\" +name");
+    }
+
+    @Test
+    void writesWhatBouncyCastlesBuilderWritesForEachKindOfKey() throws Exception {
+        X500Principal subject = CertificateSubject.commonName("laptop");
+        for (KeyPair keys : List.of(
+                KeyPairs.p256(),
+                KeyPairs.p384(),
+                KeyPairs.of(Pem.privateKey(resource("rsa-p1.pem"))),
+                KeyPairGenerator.getInstance("Ed25519").generateKeyPair())) {
+            CertificationRequest expected = new JcaPKCS10CertificationRequestBuilder(subject, keys.getPublic())
+                    .build(new JcaContentSignerBuilder(SignatureAlgorithms.of(keys.getPrivate()))
+                            .build(keys.getPrivate()))
+                    .toASN1Structure();
+
+            String pem = Csr.create(subject, AlternativeNames.NONE, keys).pem();
+
+            CertificationRequest written = CertificationRequest.getInstance(PemBlock.readAll(pem).get(0).der());
+            assertThat(written.getCertificationRequestInfo()).isEqualTo(expected.getCertificationRequestInfo());
+            assertThat(written.getSignatureAlgorithm()).isEqualTo(expected.getSignatureAlgorithm());
+            assertThat(Csr.parse(pem).publicKey().getEncoded()).isEqualTo(keys.getPublic().getEncoded());
+        }
     }
 
     @Test

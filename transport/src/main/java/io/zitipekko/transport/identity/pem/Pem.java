@@ -21,7 +21,6 @@ import java.util.Optional;
 import org.bouncycastle.asn1.ASN1Object;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
-import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.pkcs.RSAPrivateKey;
@@ -31,13 +30,16 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /** Converts certificates and private keys to and from PEM text. Text outside the PEM blocks is ignored. */
 public final class Pem {
+    /** RFC 8410. Bouncy Castle has this constant in {@code bcutil}, which applications lack. */
+    public static final ASN1ObjectIdentifier ED25519 = new ASN1ObjectIdentifier("1.3.101.112");
+
     /** Limit for one text. System bundles hold some 150 certificates. */
     private static final int MAX_CERTIFICATES = 10_000;
 
     private static final Map<ASN1ObjectIdentifier, String> KEY_ALGORITHMS = Map.of(
             PKCSObjectIdentifiers.rsaEncryption, "RSA",
             X9ObjectIdentifiers.id_ecPublicKey, "EC",
-            EdECObjectIdentifiers.id_Ed25519, "Ed25519");
+            ED25519, "Ed25519");
 
     private Pem() {}
 
