@@ -2,10 +2,9 @@ package io.zitipekko.sdk;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import java.util.Map;
 /** The JSON of an identity file. Finds fields in any letter case, like OpenZiti's SDK for Go. */
 final class IdentityJson {
     static final int MAX_BYTES = 4 << 20;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private IdentityJson() {}
 
@@ -32,7 +30,7 @@ final class IdentityJson {
     static ObjectNode parse(String text) {
         JsonNode root;
         try {
-            root = JSON.readTree(text.startsWith("\uFEFF") ? text.substring(1) : text);
+            root = JsonText.parse(text.startsWith("\uFEFF") ? text.substring(1) : text);
         } catch (JsonProcessingException e) {
             // The parser's message quotes the text, which contains a private key.
             throw new IllegalArgumentException(
@@ -65,8 +63,7 @@ final class IdentityJson {
     }
 
     /** The text of the file, on several lines if {@code before} has several. */
-    static String write(ObjectNode root, String before) throws IOException {
-        return (before.strip().contains("\n") ? JSON.writer(SerializationFeature.INDENT_OUTPUT) : JSON.writer())
-                .writeValueAsString(root);
+    static String write(ObjectNode root, String before) {
+        return before.strip().contains("\n") ? root.toPrettyString() : JsonText.of(root);
     }
 }

@@ -1,10 +1,10 @@
 package io.zitipekko.sdk;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.TrustAnchors;
@@ -42,7 +42,6 @@ public record ZitiIdentityFile(
         @Nullable String key,
         @Nullable String ca) {
     private static final String CLIENT_API = "/edge/client/v1";
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     /**
      * @throws IllegalArgumentException when there is no controller, a URL is unusable, or only one of {@code cert} and
@@ -169,7 +168,7 @@ public record ZitiIdentityFile(
 
     /** The JSON text of the identity file. It contains the private key, unless {@code key} names a file. */
     public String toJson() {
-        ObjectNode root = JSON.createObjectNode();
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("ztAPI", clientApi(controllers.get(0)).toString());
         ArrayNode all = root.putArray("ztAPIs");
         controllers.forEach(controller -> all.add(clientApi(controller).toString()));
@@ -186,7 +185,7 @@ public record ZitiIdentityFile(
         if (ca != null) {
             id.put("ca", ca);
         }
-        return root.toString();
+        return JsonText.of(root);
     }
 
     /**

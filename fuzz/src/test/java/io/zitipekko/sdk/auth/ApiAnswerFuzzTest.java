@@ -13,6 +13,7 @@ import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +25,7 @@ class ApiAnswerFuzzTest {
                         "[{'id':'s','name':'db','permissions':['Dial'],'config':{'a':{}},'postureQueries':[{'postureQueries':[{'id':'q','queryType':'PROCESS','process':{'path':'/a'},'timeout':-1}]}]}]",
                         "{'error':{'code':'NOT_FOUND','message':'no','cause':{'reason':'none'}}}",
                         "{'message':'no','code':10,'retryHint':2,'failingPostureCheckIds':['a']}",
+                        "{'sub':7,'aud':['a',null],'exp':1e99}",
                         "<html>")
                 .map(text -> text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
@@ -39,6 +41,11 @@ class ApiAnswerFuzzTest {
         Bounds.hold(bytes.length, () -> {
             JsonNode list = ApiAnswers.json(answer);
 
+            TokenClaims.of("e30." + Base64.getUrlEncoder().encodeToString(bytes) + ".c").ifPresent(claims -> {
+                assertThat(claims.audiences()).doesNotContainNull();
+                claims.expiry().ifPresent(end -> assertThat(end.toEpochMilli()).isNotNegative());
+            });
+            TokenClaims.of(answer.body()).ifPresent(TokenClaims::audiences);
             assertThat(ApiAnswers.edgeRouters(list)).hasSize(list.size());
             list.forEach(ApiAnswers::service);
             assertThat(ApiAnswers.refusal("GET", URI.create("https://ctrl.test/"), answer))

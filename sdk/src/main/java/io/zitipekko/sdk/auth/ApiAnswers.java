@@ -1,20 +1,16 @@
 package io.zitipekko.sdk.auth;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.http.HttpAnswer;
+import io.zitipekko.sdk.json.JsonText;
 import java.net.URI;
 import java.util.List;
 
 /** Reads the answers of a controller's client API and of its OpenID provider (protocol/05 sections 2 and 6.7). */
 @Internal
 public final class ApiAnswers {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private ApiAnswers() {}
 
     /**
@@ -56,12 +52,7 @@ public final class ApiAnswers {
      * status then describes the error.
      */
     public static JsonNode json(HttpAnswer answer) {
-        try {
-            JsonNode parsed = JSON.readTree(answer.body());
-            return parsed == null ? MissingNode.getInstance() : parsed;
-        } catch (JsonProcessingException e) {
-            return MissingNode.getInstance();
-        }
+        return JsonText.orMissing(answer.body());
     }
 
     /**

@@ -1,12 +1,7 @@
 package io.zitipekko.sdk.auth;
 
-import com.nimbusds.jose.JOSEObject;
-import com.nimbusds.jose.util.JSONObjectUtils;
-import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.sdk.Internal;
-import java.text.ParseException;
 import java.time.Instant;
-import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,29 +35,12 @@ public record SessionToken(String value) {
 
     /** The expiry of a JWT; empty when it has none or the text is no JWT. Does not check the signature. */
     public static Optional<Instant> end(String jwt) {
-        try {
-            return Optional.ofNullable(claims(jwt).getExpirationTime()).map(Date::toInstant);
-        } catch (ParseException notJwt) {
-            return Optional.empty();
-        }
+        return TokenClaims.of(jwt).flatMap(TokenClaims::expiry);
     }
 
     /** The audiences of a JWT; empty when it has none or the text is no JWT. Does not check the signature. */
     public static List<String> audiences(String jwt) {
-        try {
-            return claims(jwt).getAudience();
-        } catch (ParseException notJwt) {
-            return List.of();
-        }
-    }
-
-    /** Does not check the signature. */
-    public static JWTClaimsSet claims(String jwt) throws ParseException {
-        Map<String, Object> claims = JSONObjectUtils.parse(JOSEObject.split(jwt)[1].decodeToString());
-        // The library would refuse a provider's token for an odd value in its header or in these claims.
-        claims.remove("jti");
-        claims.computeIfPresent("iat", (name, time) -> time instanceof Number ? time : null);
-        return JWTClaimsSet.parse(claims);
+        return TokenClaims.of(jwt).map(TokenClaims::audiences).orElse(List.of());
     }
 
     @Override

@@ -1,10 +1,9 @@
 package io.zitipekko.sdk.edge;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.ZitiException;
+import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Refusals {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_TEXT = 1000;
 
     private Refusals() {}
@@ -56,14 +54,8 @@ public final class Refusals {
     }
 
     private static Optional<JsonNode> structured(Message closed) {
-        return closed.headers().string(EdgeHeader.STRUCTURED_ERROR).flatMap(text -> {
-            try {
-                return Optional.ofNullable(JSON.readTree(text));
-            } catch (JsonProcessingException e) {
-                // The body still has the text.
-                return Optional.empty();
-            }
-        });
+        // If the header is not JSON, the body still has the text.
+        return closed.headers().string(EdgeHeader.STRUCTURED_ERROR).map(JsonText::orMissing).filter(json -> !json.isMissingNode());
     }
 
     private static @Nullable EdgeErrorCode code(Message closed, @Nullable JsonNode structured) {

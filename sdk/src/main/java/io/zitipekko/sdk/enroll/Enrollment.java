@@ -2,7 +2,6 @@ package io.zitipekko.sdk.enroll;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.ZitiException;
@@ -11,6 +10,7 @@ import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
@@ -51,7 +51,6 @@ public final class Enrollment {
     private static final int MAX_ANSWER = 4 << 20;
     private static final int MOST_CONTROLLERS = 20;
     private static final String ALREADY_ENROLLED = "ENROLLMENT_IDENTITY_ALREADY_ENROLLED";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The controller refused an enrollment with this code. */
     private static final class RefusedException extends ZitiException {
@@ -366,7 +365,7 @@ public final class Enrollment {
 
     private static @Nullable JsonNode json(String body) {
         try {
-            return JSON.readTree(body);
+            return JsonText.parse(body);
         } catch (JsonProcessingException e) {
             // The caller reports the error.
             return null;

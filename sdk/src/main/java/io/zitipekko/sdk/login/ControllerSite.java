@@ -7,6 +7,7 @@ import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.sdk.json.JsonText;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +55,7 @@ public record ControllerSite(HttpsCalls http, URI api) {
         if (body != null) {
             all.add(Map.entry("Content-Type", JSON));
         }
-        return http.send(method, uri, all, body == null ? null : body.toString());
+        return http.send(method, uri, all, body == null ? null : JsonText.of(body));
     }
 
     CompletionStage<HttpAnswer> sendForm(URI uri, Map<String, String> fields, List<Map.Entry<String, String>> headers) {

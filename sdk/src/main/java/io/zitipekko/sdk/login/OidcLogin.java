@@ -3,16 +3,15 @@ package io.zitipekko.sdk.login;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.auth.SessionToken;
+import io.zitipekko.sdk.auth.TokenClaims;
 import io.zitipekko.sdk.http.HttpAnswer;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.text.ParseException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -227,27 +226,25 @@ final class OidcLogin {
     private static LoggedIn loggedIn(URI controller, URI provider, JsonNode tokens) {
         String access = tokens.path("access_token").asText("");
         String refresh = tokens.path("refresh_token").asText("");
-        try {
-            JWTClaimsSet claims = SessionToken.claims(access);
-            String id = tokens.path("id_token").asText("");
-            String name = id.isEmpty() ? null : SessionToken.claims(id).getStringClaim("name");
-            String session = claims.getStringClaim("z_asid");
-            if (session == null || claims.getSubject() == null) {
-                throw new ZitiException("the access token from " + provider + " has no API session id");
-            }
-            return new LoggedIn(
-                    session,
-                    new SessionToken(access),
-                    claims.getSubject(),
-                    name == null ? "" : name,
-                    Duration.ofSeconds(Math.max(1, tokens.path("expires_in").asLong(600))),
-                    refresh.isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(new LoggedIn.Renewal(controller, provider, refresh)));
-        } catch (ParseException e) {
-            // The parser's message may quote the token.
-            throw new ZitiException("the response from " + provider + " contains no readable access token");
+        String id = tokens.path("id_token").asText("");
+        TokenClaims claims = readable(access, provider);
+        Optional<String> session = claims.text("z_asid");
+        Optional<String> identity = claims.text("sub");
+        if (session.isEmpty() || identity.isEmpty()) {
+            throw new ZitiException("the access token from " + provider + " has no API session id");
         }
+        return new LoggedIn(
+                session.get(),
+                new SessionToken(access),
+                identity.get(),
+                id.isEmpty() ? "" : readable(id, provider).text("name").orElse(""),
+                Duration.ofSeconds(Math.max(1, tokens.path("expires_in").asLong(600))),
+                refresh.isEmpty() ? Optional.empty() : Optional.of(new LoggedIn.Renewal(controller, provider, refresh)));
+    }
+
+    private static TokenClaims readable(String jwt, URI provider) {
+        return TokenClaims.of(jwt)
+                .orElseThrow(() -> new ZitiException("the response from " + provider + " contains no readable access token"));
     }
 
     private static HttpAnswer passed(String method, URI uri, HttpAnswer answer) {

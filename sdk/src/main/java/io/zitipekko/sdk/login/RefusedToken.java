@@ -1,15 +1,13 @@
 package io.zitipekko.sdk.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.nimbusds.jwt.JWTClaimsSet;
-import io.zitipekko.sdk.auth.SessionToken;
+import io.zitipekko.sdk.auth.TokenClaims;
 import io.zitipekko.transport.refusal.PlainText;
-import java.text.ParseException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /**
  * Explains why a controller refused an external token. Controllers do not tell it, so that they help no attacker. The
@@ -22,29 +20,30 @@ final class RefusedToken {
 
     /** @param signers the controller's list of signers; not an array if it is unknown */
     static String reason(String jwt, JsonNode signers, Instant now) {
-        JWTClaimsSet claims = claims(jwt);
+        TokenClaims claims = TokenClaims.of(jwt).orElse(null);
         if (claims == null) {
             return NO_JWT;
         }
-        if (hasExpired(claims, now)) {
-            return expired(claims);
+        Optional<String> expired = expired(claims, now);
+        if (expired.isPresent()) {
+            return expired.get();
         }
         if (signers.isArray() && signers.isEmpty()) {
             return "the network has no enabled external JWT signer";
         }
         List<String> accepted = new ArrayList<>();
         signers.forEach(signer -> accepted.add(signer.path("audience").asText("")));
-        if (!accepted.isEmpty() && !accepted.contains("") && Collections.disjoint(accepted, claims.getAudience())) {
+        if (!accepted.isEmpty() && !accepted.contains("") && Collections.disjoint(accepted, claims.audiences())) {
             return "it is for "
-                    + (claims.getAudience().isEmpty()
+                    + (claims.audiences().isEmpty()
                             ? "no audience"
-                            : PlainText.of(String.join(", ", claims.getAudience())))
+                            : PlainText.of(String.join(", ", claims.audiences())))
                     + " (expected: for " + String.join(" or ", accepted)
                     + "). An administrator can change this at the identity provider";
         }
         return "the network has no enabled identity for its user (" + user(claims)
                 + "), the identity's authentication policy does not allow this login, or the network does not"
-                + " accept the issuer " + text(claims.getIssuer()) + ". Show this to an administrator of the network";
+                + " accept the issuer " + text(claims, "iss") + ". Show this to an administrator of the network";
     }
 
     /**
@@ -53,40 +52,25 @@ final class RefusedToken {
      * @param signer the signer that the identity's policy requires
      */
     static String reasonOfSecond(String jwt, String signer, Instant now) {
-        JWTClaimsSet claims = claims(jwt);
+        TokenClaims claims = TokenClaims.of(jwt).orElse(null);
         if (claims == null) {
             return NO_JWT;
         }
-        return hasExpired(claims, now)
-                ? expired(claims)
-                : "it is for another user (" + user(claims) + "), or was not issued by " + signer
-                        + ". Log in there as the same user";
+        return expired(claims, now)
+                .orElse("it is for another user (" + user(claims) + "), or was not issued by " + signer
+                        + ". Log in there as the same user");
     }
 
-    private static @Nullable JWTClaimsSet claims(String jwt) {
-        try {
-            return SessionToken.claims(jwt);
-        } catch (ParseException e) {
-            // The parser's message may quote the token.
-            return null;
-        }
+    private static Optional<String> expired(TokenClaims claims, Instant now) {
+        return claims.expiry().filter(end -> !end.isAfter(now)).map(end -> "it expired at " + end + ": get a new one");
     }
 
-    private static boolean hasExpired(JWTClaimsSet claims, Instant now) {
-        return claims.getExpirationTime() != null
-                && !claims.getExpirationTime().toInstant().isAfter(now);
+    private static String user(TokenClaims claims) {
+        String sub = "sub " + text(claims, "sub");
+        return claims.text("email").isPresent() ? sub + ", email " + text(claims, "email") : sub;
     }
 
-    private static String expired(JWTClaimsSet claims) {
-        return "it expired at " + claims.getExpirationTime().toInstant() + ": get a new one";
-    }
-
-    private static String user(JWTClaimsSet claims) {
-        String sub = "sub " + text(claims.getSubject());
-        return claims.getClaim("email") instanceof String email ? sub + ", email " + text(email) : sub;
-    }
-
-    private static String text(@Nullable String claim) {
-        return claim == null ? "(none)" : "'" + PlainText.of(claim) + "'";
+    private static String text(TokenClaims claims, String name) {
+        return claims.text(name).map(claim -> "'" + PlainText.of(claim) + "'").orElse("(none)");
     }
 }

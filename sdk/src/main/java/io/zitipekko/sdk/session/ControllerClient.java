@@ -8,6 +8,7 @@ import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.sdk.login.ControllerSite;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
@@ -256,7 +257,7 @@ public final class ControllerClient {
         return atOne(site -> {
             URI uri = URI.create(site.api() + path);
             return site.http()
-                    .send(method, uri, headers, body == null ? null : body.toString())
+                    .send(method, uri, headers, body == null ? null : JsonText.of(body))
                     .thenApply(answer -> ApiAnswers.accepted(method, uri, answer));
         });
     }

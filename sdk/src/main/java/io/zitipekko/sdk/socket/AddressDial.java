@@ -8,6 +8,7 @@ import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.dial.DialOptions;
+import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.address.AddressPattern;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -127,7 +128,7 @@ final class AddressDial {
         if (!source.isBlank() && source.indexOf('$') < 0) {
             data.put("source_addr", source);
         }
-        DialOptions options = DialOptions.DEFAULTS.withAppData(ByteString.fromString(data.toString()));
+        DialOptions options = DialOptions.DEFAULTS.withAppData(ByteString.fromString(JsonText.of(data)));
         JsonNode wanted = intercept.path("dialOptions");
         int seconds = wanted.path("connectTimeoutSeconds").asInt(0);
         if (seconds > 0) {

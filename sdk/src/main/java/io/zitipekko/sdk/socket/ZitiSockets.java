@@ -69,6 +69,8 @@ public final class ZitiSockets implements AutoCloseable {
             // An OutOfMemoryError would end the application's JVM.
             + " jvm-exit-on-fatal-error = off }";
 
+    private static final ClassLoader LOADER = new OnlyPekkoManifests(ZitiSockets.class.getClassLoader());
+
     /** Time for the last steps of a close, which do not depend on a peer. */
     private static final int LAST_SECONDS = 2;
 
@@ -130,15 +132,14 @@ public final class ZitiSockets implements AutoCloseable {
     }
 
     private static ZitiSockets connected(Login login) throws IOException {
-        ClassLoader loader = ZitiSockets.class.getClassLoader();
         Config config = ConfigFactory.parseString(SETTINGS)
-                .withFallback(ConfigFactory.defaultOverrides(loader).withOnlyPath("ziti"))
-                .withFallback(ConfigFactory.defaultReference(loader))
+                .withFallback(ConfigFactory.defaultOverrides(LOADER).withOnlyPath("ziti"))
+                .withFallback(ConfigFactory.defaultReference(LOADER))
                 .resolve();
         ActorSystem system = ActorSystem.create(
                 "ziti-sdk",
                 ActorSystemSetup.create(
-                        BootstrapSetup.create(Optional.of(loader), Optional.of(config), Optional.empty()),
+                        BootstrapSetup.create(Optional.of(LOADER), Optional.of(config), Optional.empty()),
                         HttpProxy.Choice.ofTheJvm()));
         boolean done = false;
         try {

@@ -7,6 +7,7 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -73,9 +74,13 @@ final class ChainAssembly {
     }
 
     /**
-     * Whether a private key belongs to a certificate. Signs a probe with the key and verifies it with the certificate.
+     * Whether a private key belongs to a certificate. Unless the modulus tells, signs a probe and verifies it.
      */
     static boolean belongTogether(X509Certificate certificate, PrivateKey key) {
+        if (key instanceof RSAKey own && certificate.getPublicKey() instanceof RSAKey certified) {
+            // A JVM that has just started needs a tenth of a second for a signature with 4096 bits.
+            return own.getModulus().equals(certified.getModulus());
+        }
         String algorithm =
                 switch (key.getAlgorithm()) {
                     case "RSA" -> "SHA256withRSA";

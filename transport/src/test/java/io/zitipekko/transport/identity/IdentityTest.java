@@ -42,6 +42,24 @@ class IdentityTest {
     }
 
     @Test
+    void anRsaKeyMustBelongToItsCertificate() {
+        KeyPair own = KeyPairs.rsa(2048);
+        String other = "pem:" + Pem.write(KeyPairs.rsa(2048).getPrivate());
+        String cert = Pem.write(pki.intermediate.issueClient(
+                CertificateSubject.of("rsa", own.getPublic(), AlternativeNames.NONE), TestPki.YEAR));
+
+        Identity identity = Identity.load(IdentityConfig.client(cert, "pem:" + Pem.write(own.getPrivate()), ca));
+
+        assertThat(identity.token()).isEqualTo("rsa");
+        for (IdentityConfig mixed : List.of(
+                IdentityConfig.client(cert, other, ca),
+                IdentityConfig.client(cert, key, ca),
+                IdentityConfig.client(Pem.write(client), other, ca))) {
+            assertThatThrownBy(() -> Identity.load(mixed)).hasMessageContaining("does not match certificate");
+        }
+    }
+
+    @Test
     void startsAServerChainAtEveryServingLeaf() {
         X509Certificate other = pki.root.issueServer(
                 CertificateSubject.of("other", keys.getPublic(), AlternativeNames.hosts(List.of("other"), List.of())),
