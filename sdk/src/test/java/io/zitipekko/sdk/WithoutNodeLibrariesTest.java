@@ -33,12 +33,17 @@ final class WithoutNodeLibrariesTest {
         private Application() {}
 
         public static String enroll(String token) {
-            return Identity.load(Enrollment.withOneTimeToken(token).identityConfig().orElseThrow()).token();
+            return Identity.load(
+                            Enrollment.withOneTimeToken(token).identityConfig().orElseThrow())
+                    .token();
         }
 
         /** As a renewal that keeps its key. */
         public static String request(String key) {
-            return Csr.create(CertificateSubject.commonName("laptop"), AlternativeNames.NONE, KeyPairs.of(Pem.privateKey(key)))
+            return Csr.create(
+                            CertificateSubject.commonName("laptop"),
+                            AlternativeNames.NONE,
+                            KeyPairs.of(Pem.privateKey(key)))
                     .pem();
         }
     }
@@ -65,7 +70,8 @@ final class WithoutNodeLibrariesTest {
     void anApplicationEnrolls() throws Exception {
         TestKeys keys = new TestKeys();
         try (FakeController controller = new FakeController(keys)) {
-            String token = controller.enrollmentToken("ott", keys.serverKeys.getPrivate(), Instant.now().plusSeconds(600));
+            String token = controller.enrollmentToken(
+                    "ott", keys.serverKeys.getPrivate(), Instant.now().plusSeconds(600));
 
             assertThat(call("enroll", token)).isEqualTo("client-id");
         }
@@ -83,6 +89,9 @@ final class WithoutNodeLibrariesTest {
     }
 
     private static String call(String method, String argument) throws ReflectiveOperationException {
-        return (String) libraries.loadClass(Application.class.getName()).getMethod(method, String.class).invoke(null, argument);
+        return (String) libraries
+                .loadClass(Application.class.getName())
+                .getMethod(method, String.class)
+                .invoke(null, argument);
     }
 }

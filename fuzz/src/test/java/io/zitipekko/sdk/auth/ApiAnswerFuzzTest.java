@@ -41,10 +41,12 @@ class ApiAnswerFuzzTest {
         Bounds.hold(bytes.length, () -> {
             JsonNode list = ApiAnswers.json(answer);
 
-            TokenClaims.of("e30." + Base64.getUrlEncoder().encodeToString(bytes) + ".c").ifPresent(claims -> {
-                assertThat(claims.audiences()).doesNotContainNull();
-                claims.expiry().ifPresent(end -> assertThat(end.toEpochMilli()).isNotNegative());
-            });
+            TokenClaims.of("e30." + Base64.getUrlEncoder().encodeToString(bytes) + ".c")
+                    .ifPresent(claims -> {
+                        assertThat(claims.audiences()).doesNotContainNull();
+                        claims.expiry()
+                                .ifPresent(end -> assertThat(end.toEpochMilli()).isNotNegative());
+                    });
             TokenClaims.of(answer.body()).ifPresent(TokenClaims::audiences);
             assertThat(ApiAnswers.edgeRouters(list)).hasSize(list.size());
             list.forEach(ApiAnswers::service);

@@ -55,7 +55,10 @@ public final class Refusals {
 
     private static Optional<JsonNode> structured(Message closed) {
         // If the header is not JSON, the body still has the text.
-        return closed.headers().string(EdgeHeader.STRUCTURED_ERROR).map(JsonText::orMissing).filter(json -> !json.isMissingNode());
+        return closed.headers()
+                .string(EdgeHeader.STRUCTURED_ERROR)
+                .map(JsonText::orMissing)
+                .filter(json -> !json.isMissingNode());
     }
 
     private static @Nullable EdgeErrorCode code(Message closed, @Nullable JsonNode structured) {

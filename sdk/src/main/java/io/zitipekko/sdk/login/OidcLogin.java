@@ -239,12 +239,15 @@ final class OidcLogin {
                 identity.get(),
                 id.isEmpty() ? "" : readable(id, provider).text("name").orElse(""),
                 Duration.ofSeconds(Math.max(1, tokens.path("expires_in").asLong(600))),
-                refresh.isEmpty() ? Optional.empty() : Optional.of(new LoggedIn.Renewal(controller, provider, refresh)));
+                refresh.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new LoggedIn.Renewal(controller, provider, refresh)));
     }
 
     private static TokenClaims readable(String jwt, URI provider) {
         return TokenClaims.of(jwt)
-                .orElseThrow(() -> new ZitiException("the response from " + provider + " contains no readable access token"));
+                .orElseThrow(() ->
+                        new ZitiException("the response from " + provider + " contains no readable access token"));
     }
 
     private static HttpAnswer passed(String method, URI uri, HttpAnswer answer) {

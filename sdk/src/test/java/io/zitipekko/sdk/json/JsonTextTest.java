@@ -33,7 +33,8 @@ final class JsonTextTest {
 
     @Test
     void refusesWhatIsCutOffOrTooDeep() {
-        for (String text : List.of("<html>", "{", "{\"a\"", "{\"a\":", "{\"a\":}", "[1,", "[}", "\"a", "[".repeat(100_000))) {
+        for (String text :
+                List.of("<html>", "{", "{\"a\"", "{\"a\":", "{\"a\":}", "[1,", "[}", "\"a", "[".repeat(100_000))) {
             assertThatThrownBy(() -> JsonText.parse(text)).isInstanceOf(JsonProcessingException.class);
             assertThat(JsonText.orMissing(text).isMissingNode()).isTrue();
         }

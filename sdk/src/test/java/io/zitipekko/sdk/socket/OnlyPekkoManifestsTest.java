@@ -28,6 +28,8 @@ final class OnlyPekkoManifestsTest {
     }
 
     private static List<String> paths(ClassLoader loader, String name) throws IOException {
-        return Collections.list(loader.getResources(name)).stream().map(URL::getPath).toList();
+        return Collections.list(loader.getResources(name)).stream()
+                .map(URL::getPath)
+                .toList();
     }
 }

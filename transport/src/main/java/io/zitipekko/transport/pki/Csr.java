@@ -101,7 +101,8 @@ public final class Csr {
     }
 
     public X500Principal subject() {
-        return CertificateSubject.principal(request.getCertificationRequestInfo().getSubject());
+        return CertificateSubject.principal(
+                request.getCertificationRequestInfo().getSubject());
     }
 
     /** The CN of the subject; empty when there is none. */

@@ -64,10 +64,12 @@ class CsrTest {
 
             String pem = Csr.create(subject, AlternativeNames.NONE, keys).pem();
 
-            CertificationRequest written = CertificationRequest.getInstance(PemBlock.readAll(pem).get(0).der());
+            CertificationRequest written = CertificationRequest.getInstance(
+                    PemBlock.readAll(pem).get(0).der());
             assertThat(written.getCertificationRequestInfo()).isEqualTo(expected.getCertificationRequestInfo());
             assertThat(written.getSignatureAlgorithm()).isEqualTo(expected.getSignatureAlgorithm());
-            assertThat(Csr.parse(pem).publicKey().getEncoded()).isEqualTo(keys.getPublic().getEncoded());
+            assertThat(Csr.parse(pem).publicKey().getEncoded())
+                    .isEqualTo(keys.getPublic().getEncoded());
         }
     }
 

@@ -37,9 +37,7 @@ public final class Pem {
     private static final int MAX_CERTIFICATES = 10_000;
 
     private static final Map<ASN1ObjectIdentifier, String> KEY_ALGORITHMS = Map.of(
-            PKCSObjectIdentifiers.rsaEncryption, "RSA",
-            X9ObjectIdentifiers.id_ecPublicKey, "EC",
-            ED25519, "Ed25519");
+            PKCSObjectIdentifiers.rsaEncryption, "RSA", X9ObjectIdentifiers.id_ecPublicKey, "EC", ED25519, "Ed25519");
 
     private Pem() {}
 
