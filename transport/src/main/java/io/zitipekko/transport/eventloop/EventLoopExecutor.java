@@ -102,7 +102,8 @@ final class EventLoopExecutor extends AbstractExecutorService {
         try {
             task.run();
         } catch (Throwable failure) {
-            if (!NonFatal.apply(failure)) {
+            // A mailbox throws InterruptedException if its actor has left the flag set. That must not end a selector.
+            if (!NonFatal.apply(failure) && !(failure instanceof InterruptedException)) {
                 throw failure;
             }
             Thread thread = Thread.currentThread();

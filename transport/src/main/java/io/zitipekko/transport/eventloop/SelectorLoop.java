@@ -89,6 +89,8 @@ final class SelectorLoop {
 
     private void select() throws IOException {
         while (!stopped) {
+            // Code on this thread may have left the flag set, which would end every selection at once.
+            Thread.interrupted();
             if (afterSelection.isEmpty()) {
                 selector.select(this::serve);
             } else {

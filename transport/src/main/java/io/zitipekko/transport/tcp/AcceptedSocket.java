@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -21,13 +22,14 @@ public final class AcceptedSocket {
     private final InetSocketAddress remote;
     private final InetSocketAddress local;
     private final AtomicReference<@Nullable TcpSocket> untaken;
+    private final Cancellable expiry;
 
     AcceptedSocket(ActorSystem system, TcpSocket socket) {
         this.remote = socket.remote();
         this.local = socket.local();
         this.untaken = new AtomicReference<>(socket);
         // A stream that ends drops the elements between its stages.
-        system.scheduler().scheduleOnce(UNTIL_TAKEN, this::close, system.dispatcher());
+        this.expiry = system.scheduler().scheduleOnce(UNTIL_TAKEN, this::drop, system.dispatcher());
     }
 
     public InetSocketAddress remoteAddress() {
@@ -52,6 +54,11 @@ public final class AcceptedSocket {
 
     /** Refuses the connection. Does nothing once a stream has it. */
     public void close() {
+        expiry.cancel();
+        drop();
+    }
+
+    private void drop() {
         TcpSocket socket = untaken.getAndSet(null);
         if (socket != null) {
             socket.close();
@@ -59,6 +66,7 @@ public final class AcceptedSocket {
     }
 
     private CompletableFuture<TcpSocket> take() {
+        expiry.cancel();
         TcpSocket socket = untaken.getAndSet(null);
         return socket == null
                 ? CompletableFuture.failedFuture(

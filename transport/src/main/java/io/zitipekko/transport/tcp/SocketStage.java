@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Completes when</b> the peer ends its direction. The end of the inlet ends ours, after the last byte
  *
- * <p><b>Fails when</b> the connection does, after the bytes that have arrived. A failure of either port resets it
+ * <p><b>Fails when</b> the connection does, after the bytes that have arrived, unless nobody takes them. A failure of either port resets it
  *
  * <p><b>Cancels when</b> a write fails. After its own outlet is cancelled, it discards what arrives
  */
@@ -48,6 +48,15 @@ public final class SocketStage
         extends AbstractGraphStageWithMaterializedValue<FlowShape<ByteString, ByteString>, SocketStage.Lifecycle> {
     /** @param closed completes in every case */
     public record Lifecycle(CompletionStage<TcpSocket> connected, CompletionStage<Done> closed) {}
+
+    /** Whom the stage waits for at the end. */
+    private enum Timer {
+        PEER,
+        READER
+    }
+
+    /** After a failed write, the time that the reader has for each element that is left. */
+    private static final Duration LAST_READ_TIMEOUT = Duration.ofSeconds(30);
 
     private final Inlet<ByteString> in = Inlet.create("SocketStage.in");
     private final Outlet<ByteString> out = Outlet.create("SocketStage.out");
@@ -194,6 +203,7 @@ public final class SocketStage
             unsent = ByteString.emptyByteString();
             outputEnded = true;
             cancel(in, failure);
+            scheduleOnce(Timer.READER, lastBytesTimeout.orElse(LAST_READ_TIMEOUT));
         }
 
         private void read(TcpSocket open) throws IOException {
@@ -209,6 +219,9 @@ public final class SocketStage
                 awaitBytes();
             } else {
                 push(out, bytes);
+                if (writeFailure != null) {
+                    scheduleOnce(Timer.READER, lastBytesTimeout.orElse(LAST_READ_TIMEOUT));
+                }
             }
         }
 
@@ -225,8 +238,8 @@ public final class SocketStage
             } else if (unsent.isEmpty()) {
                 socket.close();
                 completeStage();
-            } else if (lastBytesTimeout.isPresent() && !isTimerActive(this)) {
-                scheduleOnce(this, lastBytesTimeout.get());
+            } else if (lastBytesTimeout.isPresent() && !isTimerActive(Timer.PEER)) {
+                scheduleOnce(Timer.PEER, lastBytesTimeout.get());
             }
         }
 
@@ -243,7 +256,10 @@ public final class SocketStage
 
         @Override
         public void onTimer(Object key) {
-            failStage(new SocketException("the peer stopped reading while the connection was closing"));
+            failStage(
+                    writeFailure != null
+                            ? writeFailure
+                            : new SocketException("the peer stopped reading while the connection was closing"));
         }
 
         private void abort(Throwable cause) {

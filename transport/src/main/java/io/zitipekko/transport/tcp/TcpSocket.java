@@ -5,6 +5,7 @@ import io.zitipekko.transport.eventloop.Selectors;
 import io.zitipekko.transport.eventloop.Watch;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -40,6 +41,15 @@ public final class TcpSocket {
         this.watch = watch;
         this.remote = (InetSocketAddress) channel.getRemoteAddress();
         this.local = (InetSocketAddress) channel.getLocalAddress();
+        try {
+            tune(channel);
+        } catch (SocketException e) {
+            // macOS refuses options once the peer has reset the connection. The first read reports that.
+            LOG.debug("the connection to {} has no options: {}", remote, e.toString());
+        }
+    }
+
+    private static void tune(SocketChannel channel) throws IOException {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
         for (Map.Entry<SocketOption<Integer>, Integer> time : KEEPALIVE.entrySet()) {

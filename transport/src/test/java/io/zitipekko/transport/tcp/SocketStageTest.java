@@ -170,6 +170,35 @@ class SocketStageTest {
     }
 
     @Test
+    void endsAfterAFailedWriteEvenIfNobodyReads() throws Exception {
+        client.setSoLinger(true, 0);
+        client.close();
+
+        CompletionStage<Done> closed = Source.repeat(HUGE)
+                .viaMat(accepted.flow(Duration.ofMillis(50)), Keep.right())
+                .to(Sink.never())
+                .run(SYSTEM);
+
+        assertThat(closed).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void aStageThatInterruptsItsThreadDoesNotEndTheSelector() throws Exception {
+        accepted.flow()
+                .join(Flow.of(ByteString.class).map(data -> {
+                    Thread.currentThread().interrupt();
+                    return data;
+                }))
+                .withAttributes(ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER))
+                .run(SYSTEM);
+
+        for (int i = 0; i < 5; i++) {
+            client.getOutputStream().write(i);
+            assertThat(client.getInputStream().read()).isEqualTo(i);
+        }
+    }
+
+    @Test
     void resetsAPeerThatDoesNotTakeTheLastBytes() throws Exception {
         client.shutdownOutput();
 
