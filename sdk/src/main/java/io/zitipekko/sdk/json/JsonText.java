@@ -45,13 +45,18 @@ public final class JsonText {
         }
     }
 
-    /** The text of a tree of plain JSON values, on one line. */
+    /** The text of a tree of plain JSON values, on one line. A missing node is written as {@code null}. */
     public static String of(JsonNode tree) {
         StringWriter text = new StringWriter();
         try (JsonParser tokens = tree.traverse();
                 JsonGenerator generator = JSON.createGenerator(text)) {
-            tokens.nextToken();
-            generator.copyCurrentStructure(tokens);
+            while (tokens.nextToken() != null) {
+                if (tokens.hasToken(JsonToken.NOT_AVAILABLE)) {
+                    generator.writeNull();
+                } else {
+                    generator.copyCurrentEvent(tokens);
+                }
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

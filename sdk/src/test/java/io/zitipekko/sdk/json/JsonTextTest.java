@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,15 @@ final class JsonTextTest {
             assertThat(JsonText.parse(text)).isEqualTo(expected);
             assertThat(JsonText.of(expected)).isEqualTo(mapper.writeValueAsString(expected));
         }
+    }
+
+    @Test
+    void aFieldCopiedFromOneThatIsMissingIsWrittenAsNull() {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        body.set("copied", body.path("absent"));
+        body.put("next", 1);
+
+        assertThat(JsonText.of(body)).isEqualTo("{\"copied\":null,\"next\":1}").isEqualTo(body.toString());
     }
 
     @Test
