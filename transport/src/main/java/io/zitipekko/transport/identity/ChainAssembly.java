@@ -1,13 +1,15 @@
 package io.zitipekko.transport.identity;
 
 import io.zitipekko.transport.identity.trust.CertificatePath;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.RSAKey;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -73,13 +75,14 @@ final class ChainAssembly {
         }
     }
 
-    /**
-     * Whether a private key belongs to a certificate. Unless the modulus tells, signs a probe and verifies it.
-     */
+    /** Whether a private key belongs to a certificate. Unless RSA's numbers prove it, signs a probe and verifies it. */
     static boolean belongTogether(X509Certificate certificate, PrivateKey key) {
-        if (key instanceof RSAKey own && certificate.getPublicKey() instanceof RSAKey certified) {
+        if (key instanceof RSAPrivateCrtKey own
+                && certificate.getPublicKey() instanceof RSAPublicKey certified
+                && own.getAlgorithm().equals(certified.getAlgorithm())
+                && isKeyPair(own, certified)) {
             // A JVM that has just started needs a tenth of a second for a signature with 4096 bits.
-            return own.getModulus().equals(certified.getModulus());
+            return true;
         }
         String algorithm =
                 switch (key.getAlgorithm()) {
@@ -100,6 +103,23 @@ final class ChainAssembly {
         } catch (GeneralSecurityException differentKinds) {
             return false;
         }
+    }
+
+    /** RFC 8017 section 3.2. The modulus alone would let a damaged file replace a working key. */
+    private static boolean isKeyPair(RSAPrivateCrtKey key, RSAPublicKey certified) {
+        BigInteger e = certified.getPublicExponent();
+        BigInteger p = key.getPrimeP();
+        BigInteger q = key.getPrimeQ();
+        return key.getModulus().equals(certified.getModulus())
+                && key.getPublicExponent().equals(e)
+                && p.multiply(q).equals(certified.getModulus())
+                && areInverse(e, key.getPrimeExponentP(), p.subtract(BigInteger.ONE))
+                && areInverse(e, key.getPrimeExponentQ(), q.subtract(BigInteger.ONE))
+                && areInverse(q, key.getCrtCoefficient(), p);
+    }
+
+    private static boolean areInverse(BigInteger a, BigInteger b, BigInteger modulus) {
+        return modulus.signum() > 0 && a.multiply(b).mod(modulus).equals(BigInteger.ONE);
     }
 
     private static boolean isSelfSigned(X509Certificate certificate) {

@@ -8,11 +8,16 @@ import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.security.KeyFactory;
 import java.security.KeyPair;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.spec.RSAPrivateCrtKeySpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +61,41 @@ class IdentityTest {
                 IdentityConfig.client(cert, key, ca),
                 IdentityConfig.client(Pem.write(client), other, ca))) {
             assertThatThrownBy(() -> Identity.load(mixed)).hasMessageContaining("does not match certificate");
+        }
+    }
+
+    @Test
+    void refusesAnRsaKeyWithTheRightModulusButADamagedPart() throws Exception {
+        KeyPair own = KeyPairs.rsa(2048);
+        String cert = Pem.write(pki.intermediate.issueClient(
+                CertificateSubject.of("rsa", own.getPublic(), AlternativeNames.NONE), TestPki.YEAR));
+        RSAPrivateCrtKey good = (RSAPrivateCrtKey) own.getPrivate();
+
+        for (int damaged = 0; damaged < 6; damaged++) {
+            BigInteger[] parts = {
+                good.getPublicExponent(),
+                good.getPrimeP(),
+                good.getPrimeQ(),
+                good.getPrimeExponentP(),
+                good.getPrimeExponentQ(),
+                good.getCrtCoefficient()
+            };
+            parts[damaged] = parts[damaged].flipBit(7);
+            PrivateKey bad = KeyFactory.getInstance("RSA", "SunRsaSign")
+                    .generatePrivate(new RSAPrivateCrtKeySpec(
+                            good.getModulus(),
+                            parts[0],
+                            good.getPrivateExponent(),
+                            parts[1],
+                            parts[2],
+                            parts[3],
+                            parts[4],
+                            parts[5]));
+
+            assertThatThrownBy(
+                            () -> Identity.load(IdentityConfig.client(cert, "pem:" + Pem.write(bad), ca)),
+                            "part " + damaged)
+                    .isInstanceOf(InvalidIdentityException.class);
         }
     }
 
