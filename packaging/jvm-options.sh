@@ -37,7 +37,7 @@ add_compiler_options() { # JAVA-VERSION ROLE
     # It ends before optimized code would pay off.
     command)
       add -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData
-      [ "$1" -lt 25 ] || add -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining ;;
+      [ "$1" -lt 25 ] || add -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining -Djdk.reflect.useNativeAccessorOnly=true ;;
     # With less inlining than its default, the JVM is done with compiling much sooner. A controller runs the most varied code.
     controller) add -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 ;;
     *) add -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 ;;
@@ -56,12 +56,17 @@ add_memory_options() { # JAVA-VERSION ROLE
     *) case $2:$((heap_mib > 1024)) in command:* | router:0 | tunneler:0) collector=serial ;; *) collector=g1 ;; esac ;;
   esac
   case $collector:$2 in
-    serial:command) add -XX:+UseSerialGC -Xms32m -Xmn16m ;;
+    serial:command) add -XX:+UseSerialGC -Xms24m -Xmn8m ;;
     serial:*)
-      add -XX:+UseSerialGC -Xms24m -XX:NewSize=12m "-XX:MaxNewSize=$((heap_mib < 96 ? 12 : heap_mib / 8))m" -XX:SurvivorRatio=4
+      # The young generation grows with the live data. A router starts with more, because it carries the traffic of many.
+      young=12
+      [ "$2" != tunneler ] || young=8
+      add -XX:+UseSerialGC "-Xms$((young * 2))m" "-XX:NewSize=${young}m" "-XX:MaxNewSize=$((heap_mib < 96 ? 12 : heap_mib / 8))m" -XX:SurvivorRatio=4
       add -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps -Dziti.heap.trim=true ;;
-    # An idle node returns memory only after such a periodic collection.
-    g1:*) add -XX:+UseG1GC -Xms32m -XX:G1PeriodicGCInterval=300000 ;;
+    # An idle node returns memory only after a periodic collection.
+    g1:controller | g1:router | g1:tunneler)
+      add -XX:+UseG1GC -Xms32m -XX:G1HeapRegionSize=1m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30 -XX:G1PeriodicGCInterval=300000 ;;
+    g1:*) add -XX:+UseG1GC -Xms64m ;;
   esac
   # The C library keeps what the compilers have freed.
   [ "$2" = command ] || [ "$1" -lt 22 ] || add -XX:TrimNativeHeapInterval=2000 -Xlog:trimnative=off
