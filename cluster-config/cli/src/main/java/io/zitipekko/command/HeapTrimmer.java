@@ -3,6 +3,7 @@ package io.zitipekko.command;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * Returns unused heap to the system, for the serial collector. That collector promotes the buffers that are in flight,
@@ -20,6 +21,9 @@ final class HeapTrimmer {
 
     /** The time between two collections, in pauses. So they take at most 2% of the time. */
     private static final int REST = 50;
+
+    /** From here on, a full collection takes about half a second. */
+    private static final long LARGE = 384 << 20;
 
     private final LongSupplier heapSize;
     private final Runnable collection;
@@ -75,6 +79,14 @@ final class HeapTrimmer {
         collection.run();
         trimmedAt = nanoTime.getAsLong();
         pause = trimmedAt - began;
+        boolean wasSmall = trimmedSize < LARGE;
         trimmedSize = heapSize.getAsLong();
+        if (wasSmall && trimmedSize >= LARGE) {
+            LoggerFactory.getLogger(HeapTrimmer.class)
+                    .warn(
+                            "this process has outgrown the serial garbage collector, which paused it for {} ms: set"
+                                    + " ZITI_PEKKO_HEAP=2g or more for shorter pauses",
+                            Duration.ofNanos(pause).toMillis());
+        }
     }
 }

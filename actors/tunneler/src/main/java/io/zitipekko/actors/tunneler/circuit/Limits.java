@@ -11,6 +11,7 @@ public record Limits(int flows, int queuedPerFlow, long queued) {
     /** The limits for this JVM's heap. */
     public static Limits ofHeap() {
         long heap = Runtime.getRuntime().maxMemory();
-        return new Limits((int) Math.min(Integer.MAX_VALUE, Math.max(16_384, heap / (32 << 10))), 512 << 10, heap / 16);
+        long flows = Math.max(Math.min(16_384, heap / (16 << 10)), heap / (32 << 10));
+        return new Limits((int) Math.min(Integer.MAX_VALUE, flows), 512 << 10, heap / 16);
     }
 }

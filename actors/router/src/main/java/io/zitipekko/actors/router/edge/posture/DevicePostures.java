@@ -36,7 +36,9 @@ public final class DevicePostures {
     static final int MAX_SIZE = PostureAnswers.MAX_SIZE;
 
     /** Limit on the states of all devices together, in bytes. Each router hears of all devices that report to a controller. */
-    static final long MAX_TOTAL = Math.max(48 << 20, Runtime.getRuntime().maxMemory() / 16);
+    static final long MAX_TOTAL = Math.max(
+            Math.min(48 << 20, Runtime.getRuntime().maxMemory() / 5),
+            Runtime.getRuntime().maxMemory() / 16);
 
     /** While half of this memory is taken, the devices of one identity get no more than this part. */
     private static final long SHARE = MAX_TOTAL / 8;
