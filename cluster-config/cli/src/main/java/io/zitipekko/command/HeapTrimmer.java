@@ -22,8 +22,8 @@ final class HeapTrimmer {
     /** The time between two collections, in pauses. So they take at most 2% of the time. */
     private static final int REST = 50;
 
-    /** From here on, a full collection takes about half a second. */
-    private static final long LARGE = 384 << 20;
+    /** From here on, a full collection takes a third of a second or more. */
+    private static final long LARGE = 192 << 20;
 
     private final LongSupplier heapSize;
     private final Runnable collection;
