@@ -2,6 +2,9 @@ package io.zitipekko.actors.controller.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.SessionEvent;
 import io.zitipekko.actors.controller.session.DialDecision.Refusal;
@@ -34,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The controller's decisions on dials by access token. It takes nothing from the router that asks but the tokens. */
+/** The controller's decisions on dials and binds by access token. It takes nothing from the router that asks but the tokens. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AccessTokenDialsTest {
     private SessionWorld world;
@@ -182,6 +185,48 @@ class AccessTokenDialsTest {
         assertThat(dial(other, client, service, router)).isInstanceOf(DialDecision.Allowed.class);
         world.delete(Authenticators.TYPE, "cert-" + client);
         assertThat(refusal(dial(other, client, service, router))).isEqualTo(Refusal.INVALID_API_SESSION);
+    }
+
+    private OidcClaims loginOf(IdentityId identity) {
+        world.certificateFor(identity.value());
+        return claims.withIdentityId(identity).withAuthenticatorId("cert-" + identity);
+    }
+
+    private DialDecision bind(OidcClaims by, RouterId at) {
+        String token = world.sessions.accessTokens().sign(by);
+        return world.sessions.dialAuthorizer().decideBind(token, service, at);
+    }
+
+    @Test
+    void aBindWithoutAServiceSessionNeedsAValidTokenAndAllPolicies() {
+        OidcClaims host = loginOf(new IdentityId(tag + "host"));
+
+        assertThat(bind(host, router)).isInstanceOf(DialDecision.Allowed.class);
+        assertThat(refusal(bind(claims, router))).isEqualTo(Refusal.INVALID_SESSION);
+        assertThat(refusal(bind(host, new RouterId("another")))).isEqualTo(Refusal.INVALID_EDGE_ROUTER_FOR_SESSION);
+        assertThat(refusal(bind(host.withType(OidcClaims.Type.REFRESH), router)))
+                .isEqualTo(Refusal.INVALID_API_SESSION);
+        assertThat(refusal(bind(host.withExpiresAt(host.issuedAt().minusSeconds(3600)), router)))
+                .isEqualTo(Refusal.INVALID_API_SESSION);
+    }
+
+    /** A controller that did not know the auth policy yet may have issued such a token, after the revocation. */
+    @Test
+    void aLoginThatLacksARequiredFactorNeitherDialsNorBinds() {
+        AuthPolicy policy = Samples.authPolicy(tag + "totp", tag + "totp", "none")
+                .withExtJwt(new AuthPolicy.ExternalTokens(false, List.of()))
+                .withSecondary(new AuthPolicy.SecondFactors(true, null));
+        Identity strict =
+                Samples.identity(tag + "strict", tag + "clients", tag + "hosts").withAuthPolicyId(policy.id());
+        world.put(Samples.put(AuthPolicies.TYPE, policy), Samples.put(strict));
+        OidcClaims login = loginOf(strict.id());
+
+        assertThat(List.of(dial(login, strict.id(), service, router), bind(login, router)))
+                .allSatisfy(decision -> {
+                    assertThat(decision).isInstanceOf(DialDecision.Denied.class);
+                    assertThat(refusal(decision)).isEqualTo(Refusal.INVALID_API_SESSION);
+                    assertThat(text(decision)).contains("lacks a second factor");
+                });
     }
 
     @Test

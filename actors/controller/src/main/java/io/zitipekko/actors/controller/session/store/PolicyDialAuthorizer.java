@@ -130,7 +130,7 @@ public record PolicyDialAuthorizer(
     private DialDecision judge(String accessToken, IdentityId said, ServiceId service, RouterId router) {
         AuthenticatedSession owner;
         try {
-            owner = tokenSessions.resolve(accessToken);
+            owner = loggedIn(accessToken);
         } catch (InvalidTokenException e) {
             return invalid(e, service);
         }
@@ -169,7 +169,7 @@ public record PolicyDialAuthorizer(
     private DialDecision judgeBind(String accessToken, ServiceId service, RouterId router) {
         AuthenticatedSession owner;
         try {
-            owner = tokenSessions.resolve(accessToken);
+            owner = loggedIn(accessToken);
         } catch (InvalidTokenException e) {
             return invalid(e, service);
         }
@@ -187,6 +187,16 @@ public record PolicyDialAuthorizer(
                 new DialDecision.Allowed(owner.session(), owner.identity(), known.get(), null, right),
                 PolicyType.BIND,
                 router);
+    }
+
+    /** A service session proves that the login had all its factors. Without one, that is checked here. */
+    private AuthenticatedSession loggedIn(String accessToken) throws InvalidTokenException {
+        AuthenticatedSession owner = tokenSessions.resolve(accessToken);
+        if (!owner.authQueries().isEmpty()) {
+            throw new InvalidTokenException(
+                    InvalidTokenException.Reason.INVALID, "its login lacks a second factor that is now required");
+        }
+        return owner;
     }
 
     private static DialDecision invalid(InvalidTokenException reason, ServiceId service) {
