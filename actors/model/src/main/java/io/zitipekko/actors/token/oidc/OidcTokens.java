@@ -117,7 +117,7 @@ public final class OidcTokens {
             throw new InvalidTokenException(
                     Reason.EXPIRED, "token is older than this controller's maximum token lifetime (" + oldest + ")");
         }
-        int slot = System.identityHashCode(claims) % recent.length();
+        int slot = Math.floorMod(System.identityHashCode(claims), recent.length());
         Read known = recent.get(slot);
         if (known == null || known.from() != claims || known.claims().type() != type) {
             known = new Read(claims, read(claims, type));
