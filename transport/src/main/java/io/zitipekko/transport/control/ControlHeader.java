@@ -89,6 +89,8 @@ public final class ControlHeader {
     public static final int ROUTER_STALE = 50_008;
     /** 50106: string, the id of an identity. */
     public static final int REVOKED_IDENTITY = 50_009;
+    /** bool in a controller's Result: it admits a terminator by an access token alone. */
+    public static final int BINDS_WITHOUT_SESSION = 50_010;
     /** 1001: string. */
     public static final int CIRCUIT_ADDRESS = 1100;
     /** 1022: uint32, mandatory. */

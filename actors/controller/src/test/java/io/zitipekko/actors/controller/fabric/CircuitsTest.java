@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.session.DialDecision;
@@ -190,6 +191,20 @@ class CircuitsTest {
         assertThat(unrouted(ingress, id).getNow()).isFalse();
         assertThat(unrouted(egress, id).getNow()).isFalse();
         await().until(() -> network.directory().circuits().isEmpty());
+    }
+
+    @Test
+    void aCircuitWhoseActorFailsIsUnroutedAndOthersStillOpen() {
+        CircuitId id = new CircuitId(dial("plain").bodyText());
+        FabricState state = ((LiveFabricDirectory) network.directory()).state();
+
+        // No router can send this message.
+        state.circuits().owner(id).orElseThrow().tell(new CircuitActor.ForwardFault(null));
+
+        assertThat(unrouted(ingress, id.value()).getNow()).isTrue();
+        assertThat(unrouted(egress, id.value()).getNow()).isTrue();
+        assertThat(network.directory().circuit(id)).isEmpty();
+        assertThat(dial("plain").contentType()).isEqualTo(ControlContentType.CIRCUIT_SUCCESS);
     }
 
     @Test

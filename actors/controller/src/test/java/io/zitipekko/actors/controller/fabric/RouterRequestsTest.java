@@ -3,6 +3,12 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.transport.channel.Channel;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
+import io.zitipekko.actors.controller.fabric.control.request.CircuitReports;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitStarter;
 import io.zitipekko.actors.controller.fabric.control.FabricActors;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.control.request.EdgeReports;
@@ -200,6 +206,27 @@ class RouterRequestsTest {
                 ControlContentType.CONNECT_EVENTS,
                 ConnectEvents.newBuilder().setFullState(true).build());
         await().until(() -> !network.directory().isConnected(identity));
+    }
+
+    @Test
+    void aRouterIsNotReadWhileVeryManyOfItsCircuitsWaitToStart() {
+        FabricState state = ((LiveFabricDirectory) network.directory()).state();
+        ConnectedRouter known = state.routers().get(new RouterId("r1")).orElseThrow();
+        List<String> calls = new ArrayList<>();
+        Channel channel = (Channel) Proxy.newProxyInstance(
+                Channel.class.getClassLoader(), new Class<?>[] {Channel.class}, (proxy, method, arguments) -> {
+                    calls.add(method.getName());
+                    return null;
+                });
+        ConnectedRouter flooding = new ConnectedRouter(channel, known.peer(), known.status());
+        TestInbox<CircuitStarter.Command> busy = TestInbox.create();
+        ControlRequests requests = ControlRequests.of(new CircuitReports(null, null, busy.getRef(), null));
+
+        for (int i = 0; i < 1001; i++) {
+            requests.handle(flooding, Message.of(ControlContentType.CREATE_CIRCUIT_V3_REQUEST, Headers.EMPTY, ""));
+        }
+
+        assertThat(calls).containsExactly("pauseReading");
     }
 
     @Test

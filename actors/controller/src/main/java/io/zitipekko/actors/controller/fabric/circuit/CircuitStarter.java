@@ -36,8 +36,7 @@ public final class CircuitStarter extends AbstractBehavior<CircuitStarter.Comman
     /** The messages of this actor. */
     public sealed interface Command {}
 
-    /** A router requests a circuit. {@code request} is one of the five kinds in protocol/03 section 8.1. */
-    public record Dial(ConnectedRouter router, Message request) implements Command {}
+    private record Dial(ConnectedRouter router, Message request) implements Command {}
 
     /** A circuit is open. */
     record Opened(ActorRef<CircuitActor.Command> circuit) implements Command {}
@@ -76,6 +75,17 @@ public final class CircuitStarter extends AbstractBehavior<CircuitStarter.Comman
                 Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()), "circuit-starter", ON_EVENT_LOOP);
     }
 
+    /**
+     * Passes on a router's request for a circuit. It counts towards the router's limit while it waits, because a router
+     * can send requests faster than circuits start.
+     *
+     * @param request one of the five kinds in protocol/03 section 8.1
+     */
+    public static void submit(ActorRef<Command> starter, ConnectedRouter router, Message request) {
+        router.throttle().arrived(request);
+        starter.tell(new Dial(router, request));
+    }
+
     private CircuitStarter(
             ActorContext<Command> context,
             CircuitContext state,
@@ -105,6 +115,7 @@ public final class CircuitStarter extends AbstractBehavior<CircuitStarter.Comman
     }
 
     private Behavior<Command> dial(Dial dial) {
+        dial.router().throttle().handled(dial.request());
         RouterId router = dial.router().id();
         DialRequest request = new DialRequest(dial.router(), dial.request(), state.others());
         Optional<String> stale = state.lease().refusal();

@@ -89,6 +89,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
                 .string(ChannelHeaders.HELLO_VERSION, settings.version().toString())
                 .mask(Capabilities.HEADER, Capabilities.CONTROLLER_2_1)
                 .mask(Capabilities.LEGACY_HEADER, Capabilities.CONTROLLER_2_1)
+                .bool(ControlHeader.BINDS_WITHOUT_SESSION, true)
                 .bytes(ControlHeader.API_ADDRESSES, apis)
                 .bytes(ControlHeader.LEGACY_API_ADDRESSES, apis);
     }
@@ -233,7 +234,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
             channel.close("the router is still connected");
             return new Refused();
         }
-        RouterChannelHandler handler = new RouterChannelHandler(router, channel, reason -> {
+        RouterChannelHandler handler = new RouterChannelHandler(router, reason -> {
             // Do this here and not in the actor, because the router may reconnect immediately.
             state.routers().unregister(router);
             routers.tell(new Routers.Closed(router, reason));

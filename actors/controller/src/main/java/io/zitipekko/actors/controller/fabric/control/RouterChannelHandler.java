@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.fabric.control;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
-import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.ChannelHandler;
 import io.zitipekko.transport.channel.Message;
 import java.util.ArrayDeque;
@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RouterChannelHandler implements ChannelHandler {
     private final ConnectedRouter router;
-    private final ReadThrottle throttle;
+    /** The messages that the actor has not handled yet. */
+    private final AtomicInteger waiting = new AtomicInteger();
+
     private final Consumer<String> onClosed;
     private final Object lock = new Object();
     private final Deque<RouterActor.Command> early = new ArrayDeque<>();
@@ -25,9 +27,8 @@ final class RouterChannelHandler implements ChannelHandler {
     private volatile @Nullable ControlRequests requests;
 
     /** @param onClosed gets the reason when the channel has closed */
-    RouterChannelHandler(ConnectedRouter router, Channel channel, Consumer<String> onClosed) {
+    RouterChannelHandler(ConnectedRouter router, Consumer<String> onClosed) {
         this.router = router;
-        this.throttle = new ReadThrottle(channel);
         this.onClosed = onClosed;
     }
 
@@ -60,11 +61,15 @@ final class RouterChannelHandler implements ChannelHandler {
             return;
         }
         ControlRequests handlers = requests;
-        if (handlers != null && handlers.isQuick(message) && throttle.isIdle()) {
+        if (handlers != null && handlers.isQuick(message) && waiting.get() == 0) {
             handlers.handle(router, message);
         } else {
-            throttle.arrived(message);
-            tell(new RouterActor.Received(message, () -> throttle.handled(message)));
+            waiting.incrementAndGet();
+            router.throttle().arrived(message);
+            tell(new RouterActor.Received(message, () -> {
+                waiting.decrementAndGet();
+                router.throttle().handled(message);
+            }));
         }
     }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A router's open control channel with the router's state. The router id of the channel counts for all its messages
- * (protocol/03 section 16, S4). Any thread may send. Only the router's actor handles received messages.
+ * (protocol/03 section 16, S4). Any thread may send.
  */
 public final class ConnectedRouter {
     private static final long READS_WITHIN_MILLIS = 250;
@@ -43,7 +43,7 @@ public final class ConnectedRouter {
     }
 
     private final Channel channel;
-
+    private final ReadThrottle throttle;
     private final PeerIdentity peer;
     private volatile RouterStatus status;
     private volatile boolean dismissed;
@@ -55,7 +55,7 @@ public final class ConnectedRouter {
      */
     public ConnectedRouter(Channel channel, PeerIdentity peer, RouterStatus status) {
         this.channel = Objects.requireNonNull(channel, "channel");
-
+        this.throttle = new ReadThrottle(channel);
         this.peer = Objects.requireNonNull(peer, "peer");
         this.status = status;
     }
@@ -66,6 +66,11 @@ public final class ConnectedRouter {
 
     public RouterStatus status() {
         return status;
+    }
+
+    /** Counts the router's messages that wait in a mailbox. */
+    public ReadThrottle throttle() {
+        return throttle;
     }
 
     public Lease lease() {

@@ -45,7 +45,7 @@ public record CircuitReports(
     }
 
     private void dial(ConnectedRouter router, Message message) {
-        starter.tell(new CircuitStarter.Dial(router, message));
+        CircuitStarter.submit(starter, router, message);
     }
 
     private void routed(ConnectedRouter router, Message message) {

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.controller.fabric.control;
+package io.zitipekko.actors.controller.fabric.router;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,6 +41,17 @@ class ReadThrottleTest {
             inflow.handled(small);
         }
         assertThat(pauses).hasValue(0);
+    }
+
+    @Test
+    void headersCountToo() {
+        Message request =
+                Message.of(1, Headers.builder().bytes(1, new byte[60_000]).build(), new byte[0]);
+        for (int i = 0; i < 300; i++) {
+            inflow.arrived(request);
+        }
+
+        assertThat(pauses).hasValue(1);
     }
 
     @Test

@@ -1,13 +1,13 @@
-package io.zitipekko.actors.controller.fabric.control;
+package io.zitipekko.actors.controller.fabric.router;
 
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.Message;
 
 /**
- * Stops reading a channel while many of its messages wait for their actor, so that a faulty router cannot fill the
+ * Stops reading a channel while many of its messages wait for an actor, so that a faulty router cannot fill the
  * controller's memory. Thread-safe.
  */
-final class ReadThrottle {
+public final class ReadThrottle {
     private static final int MESSAGES = 1000;
     private static final long BYTES = 16L << 20;
 
@@ -20,16 +20,11 @@ final class ReadThrottle {
         this.channel = channel;
     }
 
-    /** Whether the actor has handled all messages. */
-    synchronized boolean isIdle() {
-        return messages == 0;
-    }
-
     /** A message waits from now on. */
-    void arrived(Message message) {
+    public void arrived(Message message) {
         synchronized (this) {
             messages++;
-            bytes += message.body().size();
+            bytes += size(message);
             if (paused || messages <= MESSAGES && bytes <= BYTES) {
                 return;
             }
@@ -38,11 +33,11 @@ final class ReadThrottle {
         }
     }
 
-    /** The actor has handled the message. */
-    void handled(Message message) {
+    /** The message waits no longer. */
+    public void handled(Message message) {
         synchronized (this) {
             messages--;
-            bytes -= message.body().size();
+            bytes -= size(message);
             if (!paused || messages > MESSAGES / 2 || bytes > BYTES / 2) {
                 return;
             }
@@ -50,5 +45,10 @@ final class ReadThrottle {
         }
         // Without the lock, because messages may arrive during this call.
         channel.resumeReading();
+    }
+
+    /** A circuit request has all its data in headers. */
+    private static long size(Message message) {
+        return (long) message.headers().encodedLength() + message.body().size();
     }
 }
