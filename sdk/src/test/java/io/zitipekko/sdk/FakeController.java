@@ -62,6 +62,7 @@ final class FakeController implements AutoCloseable {
     });
     final FakeProvider provider;
     volatile boolean offersOidc;
+    volatile boolean bindOnAllRouters;
     /** Whether the identity of each external token exists. */
     volatile List<X509Certificate> furtherAuthorities = List.of();
 
@@ -327,7 +328,8 @@ final class FakeController implements AutoCloseable {
                 list.append(list.length() == 1 ? "" : ",")
                         .append("{\"id\":\"" + id(name) + "\",\"name\":\"" + name + "\",\"encryptionRequired\":"
                                 + encrypted + ",\"permissions\":" + permissions
-                                + (verifies ? ",\"verifiable\":true" : "") + ",\"config\":" + config
+                                + (verifies ? ",\"verifiable\":true" : "") + ",\"bindOnAllRouters\":" + bindOnAllRouters
+                                + ",\"config\":" + config
                                 + ",\"postureQueries\":"
                                 + postureQueries + "}");
             }

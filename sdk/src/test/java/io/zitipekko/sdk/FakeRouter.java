@@ -80,6 +80,9 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
     /** The capabilities in the answers to the next hellos. */
     volatile BigInteger capabilities = BigInteger.ZERO;
 
+    /** Whether its hello offers binds without a service session. It refuses them all the same. */
+    volatile boolean offersBindsWithoutSession;
+
     volatile boolean withholdHostKey;
     volatile boolean closesAtNextConnect;
     final ConcurrentLinkedQueue<StructuredError> refusals = new ConcurrentLinkedQueue<>();
@@ -121,6 +124,7 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
         Headers announced = Headers.builder()
                 .bool(EdgeHeader.SUPPORTS_BIND_SUCCESS, true)
                 .mask(EdgeHeader.ROUTER_CAPABILITIES, capabilities)
+                .bool(EdgeHeader.BINDS_WITHOUT_SESSION, offersBindsWithoutSession)
                 .build();
         return CompletableFuture.completedStage(new HelloAnswer.Accept(hello.token(), announced));
     }
@@ -313,6 +317,10 @@ final class FakeRouter implements ChannelAcceptor, AutoCloseable {
 
     private void bind(End host, Message bind) {
         binds.incrementAndGet();
+        if (bind.body().isEmpty()) {
+            refuse(host, bind, StructuredError.of(EdgeErrorCode.INVALID_SESSION, RetryHint.START_OVER, "no session"));
+            return;
+        }
         String service = bind.bodyText().replace("Bind:id-of-", "");
         bind.headers().bytes(EdgeHeader.PUBLIC_KEY).ifPresent(key -> hostKeys.put(service, key));
         if (bind.headers().bool(EdgeHeader.USE_XGRESS_TO_SDK)) {

@@ -116,6 +116,27 @@ class OidcLoginIT {
     }
 
     @Test
+    void anOlderRouterIsBoundWithAServiceSession() throws Exception {
+        controller.bindOnAllRouters = true;
+
+        host();
+
+        assertThat(router.hosts).containsOnlyKeys("echo");
+        assertThat(router.binds).hasValue(1);
+    }
+
+    @Test
+    void aRefusedBindWithoutAServiceSessionIsRepeatedWithOne() throws Exception {
+        controller.bindOnAllRouters = true;
+        router.offersBindsWithoutSession = true;
+
+        host();
+
+        assertThat(router.hosts).containsOnlyKeys("echo");
+        assertThat(router.binds).hasValue(2);
+    }
+
+    @Test
     void theNextTokenComesBeforeTheEndAndReachesTheRouters() throws Exception {
         controller.provider.lifetimeSeconds = 2;
         host();

@@ -51,6 +51,11 @@ public interface ControllerClient {
         return false;
     }
 
+    /** Whether a connected controller refuses binds without a service session. */
+    default boolean needsBindSessions() {
+        return true;
+    }
+
     /** Informs {@code listener} about connected and disconnected controllers until the registration is closed. */
     Registration onChange(Listener listener);
 

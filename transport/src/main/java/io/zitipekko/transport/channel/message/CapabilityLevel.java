@@ -18,8 +18,7 @@ public enum CapabilityLevel {
 
     /**
      * A controller reads compressed change sets, knows enrollment keys, and reports which ephemeral identities are present.
-     * Controllers and routers confirm revocations, and controllers renew the leases of routers. A controller admits a
-     * terminator by an access token alone.
+     * Controllers and routers confirm revocations, and controllers renew the leases of routers.
      */
     EXTENDED(3);
 

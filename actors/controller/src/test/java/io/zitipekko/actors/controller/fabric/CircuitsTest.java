@@ -3,9 +3,9 @@ package io.zitipekko.actors.controller.fabric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.fabric.circuit.CircuitActor;
 import io.zitipekko.actors.controller.session.DialDecision;
 import io.zitipekko.actors.controller.session.Parties;
 import io.zitipekko.actors.controller.status.CircuitStatus;

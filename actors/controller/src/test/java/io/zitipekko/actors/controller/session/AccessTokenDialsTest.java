@@ -2,14 +2,13 @@ package io.zitipekko.actors.controller.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.model.type.AuthPolicies;
-import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.SessionEvent;
 import io.zitipekko.actors.controller.session.DialDecision.Refusal;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.AuthPolicy;
+import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.Semantic;
@@ -17,6 +16,7 @@ import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;

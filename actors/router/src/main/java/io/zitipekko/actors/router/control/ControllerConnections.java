@@ -13,6 +13,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.VersionInfo;
+import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
@@ -238,6 +239,12 @@ public final class ControllerConnections implements ControllerClient {
                         .string(ChannelHeaders.HELLO_VERSION)
                         .filter(text -> VersionInfo.isOwn(text) && level.isReachedBy(text.split("\\|", -1)[1]))
                         .isPresent());
+    }
+
+    @Override
+    public boolean needsBindSessions() {
+        return connections.values().stream()
+                .anyMatch(known -> !known.channel.handshake().headers().bool(ControlHeader.BINDS_WITHOUT_SESSION));
     }
 
     @Override

@@ -92,6 +92,11 @@ final class BindHandler {
                             "invalid precedence " + precedence + " (expected: 0 to 2)"));
             return;
         }
+        // Before any refusal that describes the service, because a bind may name any id.
+        if (!grant.judge(services.access(), owner)) {
+            reply(request, Refusals.denied(connId, services.access().of(owner, grant.service(), PolicyType.BIND)));
+            return;
+        }
         Optional<byte[]> key = headers.bytes(EdgeHeader.PUBLIC_KEY);
         boolean mustEncrypt = services.parts()
                 .model()
@@ -106,10 +111,6 @@ final class BindHandler {
                             EdgeErrorCode.ENCRYPTION_DATA_MISSING,
                             RetryHint.START_OVER,
                             "encryption required on service, terminator did not send public header"));
-            return;
-        }
-        if (!grant.judge(services.access(), owner)) {
-            reply(request, Refusals.denied(connId, services.access().of(owner, grant.service(), PolicyType.BIND)));
             return;
         }
         if (services.parts().controllers().connected().isEmpty()) {

@@ -11,7 +11,6 @@ import io.zitipekko.transport.channel.hello.Hello;
 import io.zitipekko.transport.channel.hello.HelloAnswer;
 import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.channel.message.Capabilities;
-import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeHeader;
@@ -80,11 +79,11 @@ final class EdgeAcceptor implements ChannelAcceptor {
     }
 
     private Headers offer() {
-        return services.parts().controllers().allHave(CapabilityLevel.EXTENDED)
-                ? resultHeaders.toBuilder()
+        return services.parts().controllers().needsBindSessions()
+                ? resultHeaders
+                : resultHeaders.toBuilder()
                         .bool(EdgeHeader.BINDS_WITHOUT_SESSION, true)
-                        .build()
-                : resultHeaders;
+                        .build();
     }
 
     private void refused(TlsPeer peer, String who, String reason) {

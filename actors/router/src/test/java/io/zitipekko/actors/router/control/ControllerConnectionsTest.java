@@ -73,6 +73,7 @@ final class ControllerConnectionsTest {
                                 2,
                                 Headers.builder()
                                         .string(ChannelHeaders.HELLO_VERSION, "v2.1.0|rev|date|linux|amd64")
+                                        .bool(ControlHeader.BINDS_WITHOUT_SESSION, !id.equals("older"))
                                         .build(),
                                 new byte[0]);
                     case "hurryHeartbeat" -> null;
@@ -284,6 +285,17 @@ final class ControllerConnectionsTest {
                 ControllerPreference.only(controller))) {
             assertThatThrownBy(request(preference)::join).hasCauseInstanceOf(NoControllerException.class);
         }
+    }
+
+    @Test
+    void bindsNeedAServiceSessionOnlyWhileAnOlderControllerIsConnected() {
+        assertThat(connections.needsBindSessions()).isFalse();
+        connect("current", new CompletableFuture<>());
+        assertThat(connections.needsBindSessions()).isFalse();
+
+        connect("older", new CompletableFuture<>());
+
+        assertThat(connections.needsBindSessions()).isTrue();
     }
 
     @Test

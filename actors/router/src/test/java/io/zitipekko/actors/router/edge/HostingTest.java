@@ -78,7 +78,6 @@ final class HostingTest extends EdgeTestBase {
 
     @Test
     void aControllerOfAnEarlierReleaseMakesHostsBindWithAServiceSession() {
-        world.controllers.current = true;
         TestSdk host = byAccessToken("host", world.hostLeaf);
         host.bind(1, "", Headers.builder().string(EdgeHeader.SERVICE_ID, "svc").build());
         host.next(1);
@@ -89,6 +88,20 @@ final class HostingTest extends EdgeTestBase {
         world.controllers.reconnect();
 
         assertRefused(host.next(1), 3, 2, "needs a service session");
+        Headers service = Headers.builder().string(EdgeHeader.SERVICE_ID, "svc").build();
+        assertRefused(host.bind(2, "", service), 3, 2, "needs a service session");
+    }
+
+    @Test
+    void aBindWithoutAPolicyLearnsNothingAboutTheService() {
+        switchEncryption(true);
+        TestSdk stranger = byAccessToken("client", world.clientLeaf);
+
+        for (String id : List.of("svc", "unknown")) {
+            Headers service =
+                    Headers.builder().string(EdgeHeader.SERVICE_ID, id).build();
+            assertThat(stranger.bind(1, "", service).bodyText()).isEqualTo("no policies provide access");
+        }
     }
 
     private TestSdk byAccessToken(String identity, X509Certificate leaf) {

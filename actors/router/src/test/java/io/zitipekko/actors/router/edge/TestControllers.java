@@ -8,7 +8,6 @@ import io.zitipekko.actors.router.NoControllerException;
 import io.zitipekko.actors.router.Registration;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
-import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.Results;
 import io.zitipekko.transport.control.ControlContentType;
@@ -72,7 +71,7 @@ final class TestControllers implements ControllerClient {
     /** Whether this is OpenZiti's own controller. */
     volatile boolean openZitis;
     /** Whether all controllers are of this release. */
-    volatile boolean current;
+    volatile boolean current = true;
 
     /** Whether circuits begin at the last router, too, and cross no link. */
     volatile boolean withinOneRouter;
@@ -285,8 +284,8 @@ final class TestControllers implements ControllerClient {
     }
 
     @Override
-    public boolean allHave(CapabilityLevel level) {
-        return current;
+    public boolean needsBindSessions() {
+        return !current;
     }
 
     @Override

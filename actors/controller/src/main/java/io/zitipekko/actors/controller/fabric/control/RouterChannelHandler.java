@@ -1,12 +1,12 @@
 package io.zitipekko.actors.controller.fabric.control;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import io.zitipekko.actors.controller.fabric.control.request.ControlRequests;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.transport.channel.ChannelHandler;
 import io.zitipekko.transport.channel.Message;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;

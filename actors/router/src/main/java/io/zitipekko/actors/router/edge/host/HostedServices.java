@@ -12,7 +12,6 @@ import io.zitipekko.actors.router.edge.session.Refusals;
 import io.zitipekko.actors.router.edge.session.ServiceAccess;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
-import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorResult;
 import io.zitipekko.transport.control.proto.edge.CreateTerminatorV2Response;
@@ -187,6 +186,12 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
     private Behavior<Command> onBind(Bind bind) {
         HostedTerminator wanted = bind.terminator();
         if (wanted.connection().channel().isClosed()) {
+            return this;
+        }
+        if (!wanted.grant().isOfSession() && controllers.needsBindSessions()) {
+            // The SDK's channel is older than that controller's, so it still has our offer.
+            Message refusal = Refusals.refused(wanted.connId(), SESSION_NEEDED, SESSION_NEEDED.message(), "");
+            wanted.connection().channel().reply(Lane.HIGH, bind.request(), refusal);
             return this;
         }
         Hosting before = hostings.sameListener(wanted);
@@ -364,7 +369,7 @@ public final class HostedServices extends AbstractBehavior<HostedServices.Comman
     }
 
     private Behavior<Command> onControllerConnected(ControllerConnected connected) {
-        boolean needsSessions = !controllers.allHave(CapabilityLevel.EXTENDED);
+        boolean needsSessions = controllers.needsBindSessions();
         hostings.all().forEach(hosting -> {
             if (needsSessions && !hosting.terminator.grant().isOfSession()) {
                 // That controller's refusal would count as a lost right, and end the open connections too.
