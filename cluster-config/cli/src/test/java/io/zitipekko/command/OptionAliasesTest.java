@@ -22,7 +22,8 @@ final class OptionAliasesTest {
         "fabric fleet create west,             --until,       =1h, --expires,      1h",
         "fabric fleet update west,             --until,       =2h, --expires,      2h",
         "fabric fleet token west,              --new,         ,    --rotate,       true",
-        "controller edge reset-password c.yml, --without-app, ,    --remove-mfa,   true"
+        "controller edge reset-password c.yml, --without-app, ,    --remove-mfa,   true",
+        "quickstart,                           --rehearse,    ,    --training-run, true"
     })
     void aFormerNameSetsTheOptionAndStaysOutOfTheHelp(
             String words, String former, String argument, String name, String value) {

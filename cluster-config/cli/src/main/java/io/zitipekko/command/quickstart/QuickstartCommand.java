@@ -1,5 +1,6 @@
 package io.zitipekko.command.quickstart;
 
+import io.zitipekko.command.Formerly;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
@@ -99,6 +100,10 @@ public final class QuickstartCommand implements Callable<Integer> {
             names = {"--once", "--configure-and-exit"},
             description = "Exit after the round trip, with exit code 0 if all checks passed.")
     boolean once;
+
+    @Formerly("--rehearse")
+    @Option(names = "--training-run", hidden = true, description = "Accepted for compatibility; has no effect.")
+    boolean trainingRun;
 
     @Mixin
     LogOptions log = new LogOptions();
