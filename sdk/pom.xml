@@ -67,7 +67,8 @@
         <!-- Every application carries these jars: docs/internals/decisions/0019-sdk-size-and-start.md -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <!-- That is for distributions. -->
+          <!-- These are for distributions. -->
+          <execution><id>picocli-for-the-archive</id><phase>none</phase></execution>
           <execution><id>libraries-without-signatures</id><phase>none</phase></execution>
           <execution>
             <id>size-in-applications</id>
