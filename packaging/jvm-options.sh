@@ -42,6 +42,8 @@ add_compiler_options() { # JAVA-VERSION ROLE
     controller) add -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 ;;
     *) add -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 ;;
   esac
+  # The archive says which methods are hot. C1 then gets them after 16 calls instead of 128, and C2 waits until the start is over.
+  case $(($1 >= 25)):$2 in 1:controller | 1:router | 1:tunneler) add -XX:Tier0InvokeNotifyFreqLog=4 -XX:Tier2InvokeNotifyFreqLog=15 ;; esac
 }
 
 add_memory_options() { # JAVA-VERSION ROLE
