@@ -8,6 +8,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import scala.util.control.NonFatal;
 
@@ -18,9 +19,10 @@ import scala.util.control.NonFatal;
  *   selector thread ---execute---> runs now; what it submits meanwhile queues behind it   (trampoline)
  *   any other thread --execute---> fallback thread, which trampolines likewise
  *   after max-run tasks or max-time: the rest of the queue ------------> fallback threads
+ *   after max-time in one selection: the tasks of further sockets -----> fallback threads
  * </pre>
  *
- * The last rule lets a busy selector return to its sockets. Like any executor, this one does not promise an order of
+ * The last two rules let a busy selector return to its sockets, and put the other processors to work. Like any executor, this one does not promise an order of
  * tasks; Pekko itself makes sure that an actor runs on one thread at a time. Tasks must not block.
  *
  * <p>When a task throws, the thread's uncaught-exception handler, which is that of the actor system, receives the
@@ -29,7 +31,7 @@ import scala.util.control.NonFatal;
  */
 final class EventLoopExecutor extends AbstractExecutorService {
     private static final long IDLE_SECONDS = 60;
-    private static final ThreadLocal<Boolean> SELECTS = ThreadLocal.withInitial(() -> false);
+    private static final ThreadLocal<@Nullable LongSupplier> SELECTS = new ThreadLocal<>();
 
     private final ThreadPoolExecutor fallback;
     private final int maxRun;
@@ -49,9 +51,13 @@ final class EventLoopExecutor extends AbstractExecutorService {
         maxNanos = settings.maxTime().toNanos();
     }
 
-    /** From now on the calling thread runs the tasks that it submits, to any event loop. */
-    static void adoptCurrentThread() {
-        SELECTS.set(true);
+    /**
+     * From now on the calling thread runs the tasks that it submits, to any event loop.
+     *
+     * @param busyNanos the time that it has spent on other sockets since its last selection
+     */
+    static void adoptCurrentThread(LongSupplier busyNanos) {
+        SELECTS.set(busyNanos);
     }
 
     @Override
@@ -59,7 +65,7 @@ final class EventLoopExecutor extends AbstractExecutorService {
         Loop loop = loops.get();
         if (loop.running) {
             loop.queue.add(task);
-        } else if (loop.onSelectorThread) {
+        } else if (loop.busyNanos != null && loop.busyNanos.getAsLong() < maxNanos) {
             if (fallback.isShutdown()) {
                 throw new RejectedExecutionException("event loop is shut down");
             }
@@ -138,12 +144,14 @@ final class EventLoopExecutor extends AbstractExecutorService {
 
     /** The state of one thread for one executor. Only that thread uses it. */
     private static final class Loop {
-        final boolean onSelectorThread;
+        /** Null unless it is a selector's thread. */
+        final @Nullable LongSupplier busyNanos;
+
         final ArrayDeque<Runnable> queue = new ArrayDeque<>();
         boolean running;
 
-        private Loop(boolean onSelectorThread) {
-            this.onSelectorThread = onSelectorThread;
+        private Loop(@Nullable LongSupplier busyNanos) {
+            this.busyNanos = busyNanos;
         }
 
         static Loop ofCurrentThread() {

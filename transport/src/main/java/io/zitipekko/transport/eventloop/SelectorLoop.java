@@ -25,6 +25,10 @@ final class SelectorLoop {
 
     private volatile boolean stopped;
 
+    // Of the current selection.
+    private int served;
+    private long selectedAt;
+
     private SelectorLoop(ExtendedActorSystem system, int number) throws IOException {
         selector = Selector.open();
         thread = system.threadFactory().newThread(this::run);
@@ -69,7 +73,7 @@ final class SelectorLoop {
     }
 
     private void run() {
-        EventLoopExecutor.adoptCurrentThread();
+        EventLoopExecutor.adoptCurrentThread(() -> served > 1 ? System.nanoTime() - selectedAt : 0);
         try (selector) {
             try {
                 select();
@@ -91,6 +95,7 @@ final class SelectorLoop {
         while (!stopped) {
             // Code on this thread may have left the flag set, which would end every selection at once.
             Thread.interrupted();
+            served = 0;
             if (afterSelection.isEmpty()) {
                 selector.select(this::serve);
             } else {
@@ -110,6 +115,9 @@ final class SelectorLoop {
     }
 
     private void serve(SelectionKey key) {
+        if (served++ == 0) {
+            selectedAt = System.nanoTime();
+        }
         try {
             ((Watch) key.attachment()).onReady();
         } catch (RuntimeException e) {

@@ -24,7 +24,9 @@ public final class Selectors implements Extension {
     private Selectors(ExtendedActorSystem system) {
         this.system = system;
         int wanted = system.settings().config().getInt(EventLoopConfigurator.DISPATCHER + ".selectors");
-        this.loops = new SelectorLoop[wanted > 0 ? wanted : Runtime.getRuntime().availableProcessors()];
+        // One thread that finds several sockets ready costs less than two that each wake for one.
+        this.loops =
+                new SelectorLoop[wanted > 0 ? wanted : (Runtime.getRuntime().availableProcessors() + 1) / 2];
     }
 
     public static Selectors get(ClassicActorSystemProvider system) {

@@ -11,12 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class EventLoopExecutorTest {
     private final AtomicReference<Throwable> reported = new AtomicReference<>();
+    private final AtomicLong busyNanos = new AtomicLong();
     private final EventLoopExecutor executor = new EventLoopExecutor(
             task -> {
                 Thread thread = new Thread(task, "fallback");
@@ -37,7 +39,7 @@ class EventLoopExecutorTest {
         Thread thread = new Thread(
                 () -> {
                     try {
-                        EventLoopExecutor.adoptCurrentThread();
+                        EventLoopExecutor.adoptCurrentThread(busyNanos::get);
                         body.run();
                         done.complete(null);
                     } catch (Throwable e) {
@@ -89,6 +91,17 @@ class EventLoopExecutorTest {
 
         assertThat(all.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(threads.stream().filter(name -> name.equals("fallback"))).hasSize(3);
+    }
+
+    @Test
+    void aSelectorThatHasUsedUpItsTimeHandsOverTheTasksOfFurtherSockets() throws Exception {
+        CompletableFuture<String> thread = new CompletableFuture<>();
+        busyNanos.set(Duration.ofSeconds(10).toNanos());
+
+        onSelectorThread(() ->
+                executor.execute(() -> thread.complete(Thread.currentThread().getName())));
+
+        assertThat(thread.get(60, TimeUnit.SECONDS)).isEqualTo("fallback");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.zitipekko.command.quickstart;
 
-import io.zitipekko.command.Formerly;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.WithoutLogin;
