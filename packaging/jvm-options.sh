@@ -37,13 +37,17 @@ add_compiler_options() { # JAVA-VERSION ROLE
     # It ends before optimized code would pay off.
     command)
       add -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:-UsePerfData
-      [ "$1" -lt 25 ] || add -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining -Djdk.reflect.useNativeAccessorOnly=true ;;
+      [ "$1" -lt 25 ] || add -Djdk.reflect.useNativeAccessorOnly=true ;;
     # With less inlining than its default, the JVM is done with compiling much sooner. A controller runs the most varied code.
     controller) add -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600 ;;
     *) add -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 ;;
   esac
-  # The archive says which methods are hot. C1 then gets them after 16 calls instead of 128, and C2 waits until the start is over.
-  case $(($1 >= 25)):$2 in 1:controller | 1:router | 1:tunneler) add -XX:Tier0InvokeNotifyFreqLog=4 -XX:Tier2InvokeNotifyFreqLog=15 ;; esac
+  case $(($1 >= 25)):$2 in
+    # The archive says which methods are hot. C1 then gets them after 16 calls instead of 128, and C2 waits until the start is over.
+    1:controller | 1:router) add -XX:Tier0InvokeNotifyFreqLog=4 -XX:Tier2InvokeNotifyFreqLog=15 ;;
+    # Method profiles would take 10 MiB, and these gain little from them.
+    1:command | 1:tunneler) add -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining ;;
+  esac
 }
 
 add_memory_options() { # JAVA-VERSION ROLE

@@ -18,8 +18,8 @@ train() ( # JAVA JAVA-VERSION CLASS-PATH FOLDER
   local run=(-XX:-UsePerfData -Djava.io.tmpdir=. -Djna.tmpdir=. -cp "$classpath" io.zitipekko.command.training.Training)
   for role in "${roles[@]}"; do
     jvm_options "$feature" "$role"
-    # Only the method profiles need the second compiler.
-    [ "$feature" -ge 25 ] || add -XX:TieredStopAtLevel=1
+    # Only the nodes' method profiles need the second compiler.
+    case $((feature >= 25)):$role in 1:controller | 1:router) ;; *) add -XX:TieredStopAtLevel=1 ;; esac
     choose_archive_option make "$feature" "$role.jsa"
     # shellcheck disable=SC2086
     "$java" $options "$archive_option" "${run[@]}" "$role" >"$role.log" 2>&1 </dev/null &

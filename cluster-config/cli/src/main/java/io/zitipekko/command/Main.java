@@ -104,6 +104,8 @@ public final class Main {
         System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
     }
 
+    private static final Set<String> TUNNELERS = Set.of("proxy", "host", "tunnel", "up", "exec");
+
     private Main() {}
 
     /** What {@code --version} prints. */
@@ -140,6 +142,8 @@ public final class Main {
         ProcessLog.start();
         if (node && command.get(1).equals("run")) {
             HeadStart.beforeArguments();
+        } else if (TUNNELERS.contains(command.get(0)) && !command.get(1).equals("status")) {
+            HeadStart.ofTunneler();
         }
         if (usesProxyOfEnvironment(args)) {
             EnvironmentProxy.install(System.getenv());
@@ -189,10 +193,11 @@ public final class Main {
         }
         commands.forEach(LogOptions::apply);
         try {
-            if (commands.stream().anyMatch(LogOptions::keepsRunning)) {
+            if (commands.stream().anyMatch(LogOptions::keepsRunning)
+                    && commands.stream().map(CommandLine::getCommandName).noneMatch(TUNNELERS::contains)) {
                 NativeCryptography.install();
             } else if (NativeCryptography.isWanted()) {
-                // Commands that carry traffic or generate RSA keys install Amazon's provider themselves.
+                // Commands that need Amazon's provider install it themselves.
                 EngineSignatures.install();
             }
         } catch (IllegalArgumentException e) {

@@ -22,6 +22,11 @@ public final class HeadStart {
         begin("defaults", ConfigFactory::defaultReference);
     }
 
+    /** For the time in which a tunneler parses its command line and starts its log. */
+    public static void ofTunneler() {
+        begin("defaults", ConfigFactory::defaultReference);
+    }
+
     /** For the time in which a router reads its config file and its keys. */
     public static void ofRouter() {
         begin("tls", NativeTls::isAvailable);

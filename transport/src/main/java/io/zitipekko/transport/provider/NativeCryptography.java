@@ -63,6 +63,11 @@ public final class NativeCryptography {
         return true;
     }
 
+    /** Allows native libraries as {@link #install} does, but does not load the provider. */
+    public static void allow() {
+        askedFor = isWanted();
+    }
+
     /** Loads the native library for a later {@link #install}, which reports any fault. Blocks, and changes no choice. */
     public static void preload() {
         if (NATIVE.equals(System.getProperty(PROPERTY, NATIVE)) && isOnClassPath()) {
@@ -110,7 +115,7 @@ public final class NativeCryptography {
     }
 
     /**
-     * Whether this process has asked for native code, by {@link #install} or by the system property. Otherwise it is the
+     * Whether this process has asked for native code, by {@link #install}, {@link #allow} or the system property. Otherwise it is the
      * process of an application that uses the SDK, and loads no further native library.
      */
     public static boolean isAskedFor() {

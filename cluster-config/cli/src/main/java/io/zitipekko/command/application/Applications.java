@@ -15,6 +15,8 @@ import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.tls.SslContexts;
+import io.zitipekko.transport.tls.engine.EngineSignatures;
+import io.zitipekko.transport.tls.engine.NativeTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,8 +68,18 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
     }
 
     public static ActorSystem<Void> newSystem() {
-        NativeCryptography.install();
+        prepareCryptography();
         return TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));
+    }
+
+    /** With the native TLS engine, Amazon's provider would only verify a few certificates, for 5 MiB of memory. */
+    private static void prepareCryptography() {
+        if (NativeTls.isAvailable()) {
+            NativeCryptography.allow();
+            EngineSignatures.install();
+        } else {
+            NativeCryptography.install();
+        }
     }
 
     /** Ends the hosting, and logs out if that is quick. */

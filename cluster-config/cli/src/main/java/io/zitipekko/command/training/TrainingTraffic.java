@@ -6,7 +6,6 @@ import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.address.FreePorts;
-import io.zitipekko.transport.provider.NativeCryptography;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -52,7 +51,6 @@ final class TrainingTraffic {
     static void run() throws IOException, InterruptedException, ExecutionException, TimeoutException {
         // This loads most classes while the network starts.
         ProcessLog.start();
-        NativeCryptography.install();
         ActorSystem<Void> system = Applications.newSystem();
         Milestone.READY.await();
         useTunnelers();
