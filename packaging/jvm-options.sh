@@ -43,8 +43,9 @@ add_compiler_options() { # JAVA-VERSION ROLE
     *) add -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 ;;
   esac
   case $(($1 >= 25)):$2 in
-    # The archive says which methods are hot. C1 then gets them after 16 calls instead of 128, and C2 waits until the start is over.
-    1:controller | 1:router) add -XX:Tier0InvokeNotifyFreqLog=4 -XX:Tier2InvokeNotifyFreqLog=15 ;;
+    # The archive says which methods are hot. C1 then gets them sooner than after 128 calls, and C2 waits until the start is over.
+    1:controller) add -XX:Tier0InvokeNotifyFreqLog=6 -XX:Tier2InvokeNotifyFreqLog=15 -XX:Tier2BackedgeNotifyFreqLog=19 ;;
+    1:router) add -XX:Tier0InvokeNotifyFreqLog=4 -XX:Tier2InvokeNotifyFreqLog=15 -XX:Tier2BackedgeNotifyFreqLog=19 ;;
     # Method profiles would take 10 MiB, and these gain little from them.
     1:command | 1:tunneler) add -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTReplayTraining ;;
   esac
