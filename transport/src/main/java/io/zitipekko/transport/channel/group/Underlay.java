@@ -11,6 +11,9 @@ public interface Underlay {
      */
     boolean tryWake();
 
+    /** Whether its last write was short, so that nothing is likely to queue in its socket. */
+    boolean isLight();
+
     /** Continues reading. */
     void resume();
 

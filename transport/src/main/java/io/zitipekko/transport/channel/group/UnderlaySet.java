@@ -108,8 +108,21 @@ final class UnderlaySet {
      * @return whether there was an idle one
      */
     boolean wake(Lane queue) {
+        if (queue == Lane.HIGH && kind.sharesHigh() && wakeLight()) {
+            return true;
+        }
         for (int i = members.length - 1; i >= 0; i--) {
             if (carries(members[i], queue) && members[i].tryWake()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** An answer often follows an acknowledgement at once. On one underlay they share a write, and wake the peer once. */
+    private boolean wakeLight() {
+        for (int i = members.length - 1; i >= 0; i--) {
+            if (members[i].isLight() && carries(members[i], Lane.DEFAULT) && members[i].tryWake()) {
                 return true;
             }
         }

@@ -62,6 +62,8 @@ public final class ChannelFlow extends GraphStage<FlowShape<ByteString, ByteStri
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(30);
     /** A peer is watched after this many bytes. Fewer cannot fill the buffers behind this stage. */
     private static final int WATCHED_FROM = 16 << 10;
+    /** Bulk data, or the messages that have gathered behind a full socket, make longer writes. */
+    private static final int LIGHT_BELOW = 1 << 10;
     /** The memory that TLS and the socket's stage hold for a peer that does not read. */
     private static final int STALLED_BYTES = 900 << 10;
 
@@ -121,6 +123,7 @@ public final class ChannelFlow extends GraphStage<FlowShape<ByteString, ByteStri
         private final AsyncCallback<Settled> outcomes = createAsyncCallback(this::onSettled);
 
         private @Nullable ByteString first = handshake.opening().isEmpty() ? null : handshake.opening();
+        private volatile boolean light = true;
         private boolean settling;
         private boolean inputEnded;
         private boolean ending;
@@ -288,6 +291,7 @@ public final class ChannelFlow extends GraphStage<FlowShape<ByteString, ByteStri
                     if (!batch.isEmpty()) {
                         ByteString bytes = batch.take();
                         push(out, bytes);
+                        light = bytes.size() < LIGHT_BELOW;
                         sent += bytes.size();
                         if (!watched && sent >= WATCHED_FROM) {
                             watched = true;
@@ -413,6 +417,11 @@ public final class ChannelFlow extends GraphStage<FlowShape<ByteString, ByteStri
                 return true;
             }
             return false;
+        }
+
+        @Override
+        public boolean isLight() {
+            return light;
         }
 
         @Override
