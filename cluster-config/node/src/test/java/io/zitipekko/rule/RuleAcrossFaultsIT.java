@@ -42,6 +42,9 @@ final class RuleAcrossFaultsIT {
     @BeforeAll
     static void start() {
         overlay = MiniOverlay.wired(6);
+        // Until the direct link's latency is known, a circuit that must stay could lead through a router that a test
+        // disables.
+        List.of("router-c", "router-d", "router-e", "router-f").forEach(router -> set(router, "noTraversal"));
     }
 
     /** An earlier test may have cut them off a moment ago. */
@@ -236,11 +239,15 @@ final class RuleAcrossFaultsIT {
     }
 
     private static void disable(String router) {
+        set(router, "disabled");
+    }
+
+    private static void set(String router, String flag) {
         overlay.management()
                 .patch(
                         "edge-routers",
                         overlay.management().resolve("edge-routers", "name:" + router),
-                        new ObjectMapper().createObjectNode().put("disabled", true));
+                        new ObjectMapper().createObjectNode().put(flag, true));
     }
 
     private static void cutOff() {

@@ -45,6 +45,11 @@ class TunnelController extends SilentControllers {
     public CompletionStage<Message> request(
             ControllerPreference preference, Lane lane, Message message, Duration timeout) {
         try {
+            if (message.contentType() == ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_REQUEST) {
+                // It waits for its routes, and the caller is the event loop that they need.
+                CreateTunnelCircuitV2Request dial = CreateTunnelCircuitV2Request.parseFrom(message.bodyBytes());
+                return CompletableFuture.supplyAsync(() -> circuit(dial), task -> new Thread(task, "circuit").start());
+            }
             return CompletableFuture.completedFuture(answer(message));
         } catch (InvalidProtocolBufferException e) {
             return CompletableFuture.failedFuture(e);
@@ -86,9 +91,6 @@ class TunnelController extends SilentControllers {
                 }
                 UpdateTunnelTerminatorRequest update = UpdateTunnelTerminatorRequest.parseFrom(message.bodyBytes());
                 updates.put(update.getTerminatorId(), update);
-            }
-            case ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_REQUEST -> {
-                return circuit(CreateTunnelCircuitV2Request.parseFrom(message.bodyBytes()));
             }
             case ControlContentType.REMOVE_TERMINATORS -> {
                 Set<String> removed = Set.copyOf(
