@@ -1,11 +1,19 @@
 package io.zitipekko.bench.process;
 
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Measures the CPU time of processes from its creation on. */
 public final class CpuMeter {
+    private static final Duration QUIET_FOR = Duration.ofMillis(100);
+    /** Processes count as idle when together they use less CPU time than this in 100 ms. */
+    private static final double QUIET_MILLIS = 20;
+
+    private static final Duration LONGEST_REST = Duration.ofSeconds(10);
+
     private final List<RunningProcess> processes;
     private final Map<String, Double> began = new TreeMap<>();
 
@@ -20,6 +28,17 @@ public final class CpuMeter {
 
     public static CpuMeter start(RunningProcess... processes) {
         return new CpuMeter(List.of(processes));
+    }
+
+    /** Waits until the processes have finished earlier work. Takes at most ten seconds. */
+    public static void awaitIdle(List<RunningProcess> processes) {
+        long until = System.nanoTime() + LONGEST_REST.toNanos();
+        double spent;
+        do {
+            CpuMeter cpu = start(processes);
+            LockSupport.parkNanos(QUIET_FOR.toNanos());
+            spent = cpu.spentMillis().values().stream().mapToDouble(Double::doubleValue).sum();
+        } while (spent > QUIET_MILLIS && System.nanoTime() < until);
     }
 
     /** CPU milliseconds by role since the creation. */

@@ -39,12 +39,6 @@ public sealed class Nodes implements AutoCloseable permits BenchNetwork, PeerNet
 
     private static final int MOST_ROUTERS = 12;
 
-    private static final Duration QUIET_FOR = Duration.ofMillis(100);
-    /** The network counts as quiet when all processes together use less CPU time than this in 100 ms. */
-    private static final double QUIET_MILLIS = 20;
-
-    private static final Duration LONGEST_REST = Duration.ofSeconds(10);
-
     private final String password = "bench-" + new SecureRandom().nextLong();
     private final Launcher launcher;
     private final NetworkHome home;
@@ -261,16 +255,7 @@ public sealed class Nodes implements AutoCloseable permits BenchNetwork, PeerNet
 
     /** Waits until the processes have finished earlier work, mostly compilation. Takes at most ten seconds. */
     public void settle() {
-        long until = System.nanoTime() + LONGEST_REST.toNanos();
-        boolean quiet;
-        do {
-            CpuMeter cpu = CpuMeter.start(processes());
-            LockSupport.parkNanos(QUIET_FOR.toNanos());
-            quiet = cpu.spentMillis().values().stream()
-                            .mapToDouble(Double::doubleValue)
-                            .sum()
-                    <= QUIET_MILLIS;
-        } while (!quiet && System.nanoTime() < until);
+        CpuMeter.awaitIdle(processes());
     }
 
     /** The controller and the routers. */

@@ -69,6 +69,8 @@ final class Rates {
                 .rate());
         for (int i = 0; i < rounds(); i++) {
             for (Route route : all) {
+                // The other network must not still be working off its turn.
+                all.forEach(any -> CpuMeter.awaitIdle(any.processes()));
                 CpuMeter cpu = CpuMeter.start(route.processes());
                 Iperf stream = Iperf.through(route.tcp(), setting.sizes().round());
                 rounds.addCpu(name("tcp", route.name()) + ".cpu", "ms/MB", cpu.spentMillis(), stream.megabytes());
