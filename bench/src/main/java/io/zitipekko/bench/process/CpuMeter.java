@@ -1,10 +1,10 @@
 package io.zitipekko.bench.process;
 
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 
 /** Measures the CPU time of processes from its creation on. */
 public final class CpuMeter {
@@ -37,7 +37,9 @@ public final class CpuMeter {
         do {
             CpuMeter cpu = start(processes);
             LockSupport.parkNanos(QUIET_FOR.toNanos());
-            spent = cpu.spentMillis().values().stream().mapToDouble(Double::doubleValue).sum();
+            spent = cpu.spentMillis().values().stream()
+                    .mapToDouble(Double::doubleValue)
+                    .sum();
         } while (spent > QUIET_MILLIS && System.nanoTime() < until);
     }
 
