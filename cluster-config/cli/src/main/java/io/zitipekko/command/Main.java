@@ -186,7 +186,7 @@ public final class Main {
 
     /** What the help does not need. */
     private static void prepareProcess(List<CommandLine> commands) {
-        // A server that was made anew has another address at once, and its old one may belong to a stranger by then.
+        // A recreated container gets a new address at once, and another host may have its old one by then.
         if (Security.getProperty(NAMES_REMEMBERED) == null) {
             Security.setProperty(NAMES_REMEMBERED, "1");
             Security.setProperty("networkaddress.cache.negative.ttl", "1");

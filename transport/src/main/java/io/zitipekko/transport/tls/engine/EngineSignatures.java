@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ECDSA by the library of {@link NativeTls}, for a process that makes a few connections and ends. It has that library
+ * ECDSA by the library of {@link NativeTls}, for commands and tunnelers, which sign little. They have that library
  * anyway. The JDK computes a table before its first signature, and Amazon's provider must be unpacked; each takes longer
  * than a request. The JDK still serves if the library is missing, and for keys that cannot be exported.
  */
