@@ -1,5 +1,6 @@
 package io.zitipekko.api.oidc;
 
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class Issuers {
-    private static final String HTTPS_PORT = "443";
+    private static final int HTTPS_PORT = 443;
 
     private final List<String> addresses;
     private final Supplier<Identity> identity;
@@ -60,11 +61,11 @@ public final class Issuers {
 
     private Known known(Identity from) {
         Set<String> hosts = new LinkedHashSet<>();
-        Set<String> ports = new LinkedHashSet<>();
+        Set<Integer> ports = new LinkedHashSet<>();
         for (String address : addresses) {
-            int colon = address.lastIndexOf(':');
-            ports.add(address.substring(colon + 1));
-            add(hosts, address.substring(0, colon), address.substring(colon + 1));
+            HostPort bound = HostPort.parse(address);
+            ports.add(bound.port());
+            add(hosts, bound.host(), bound.port());
         }
         for (ServerChain chain : from.serverChains()) {
             for (String name : CertificateNames.hosts(chain.chain().get(0))) {
@@ -73,7 +74,7 @@ public final class Issuers {
                                 .filter(allowed ->
                                         CertificateNames.covers(chain.chain().get(0), allowed))
                                 .toList()
-                        : List.of(name.indexOf(':') >= 0 ? "[" + name + "]" : name);
+                        : List.of(name);
                 meant.forEach(host -> ports.forEach(port -> add(hosts, host, port)));
             }
         }
@@ -81,10 +82,10 @@ public final class Issuers {
     }
 
     /** Adds an address. Clients leave out the port of HTTPS, so such an address is added without its port too. */
-    private static void add(Set<String> hosts, String host, String port) {
-        hosts.add(comparable(host + ":" + port));
-        if (port.equals(HTTPS_PORT)) {
-            hosts.add(comparable(host));
+    private static void add(Set<String> hosts, String host, int port) {
+        hosts.add(comparable(new HostPort(host, port).toString()));
+        if (port == HTTPS_PORT) {
+            hosts.add(comparable(HostPort.bracketed(host)));
         }
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.config;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.raft.RaftSettings.Timing;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.ListeningInterface;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.Identity;
@@ -182,18 +183,12 @@ public record ControllerConfig(
 
         /** {@code host:port} for the other controllers; empty for a lone controller. */
         public Optional<String> address() {
-            return host.map(name -> hostInAddresses() + ":" + port);
+            return host.map(name -> new HostPort(name, port).toString());
         }
 
         /** The interface to listen on for the other controllers. */
         public String listensAt() {
             return bind.orElseGet(() -> ListeningInterface.of(host.orElse("")));
-        }
-
-        /** The host as it stands before a port: IPv6 addresses have brackets there. */
-        public String hostInAddresses() {
-            String name = host.orElse("");
-            return name.indexOf(':') >= 0 ? "[" + name + "]" : name;
         }
     }
 }

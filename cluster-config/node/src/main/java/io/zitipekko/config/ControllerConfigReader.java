@@ -18,6 +18,7 @@ import io.zitipekko.config.section.OidcSection;
 import io.zitipekko.config.section.Section;
 import io.zitipekko.config.section.TlsSection;
 import io.zitipekko.config.section.WebSection;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Fingerprint;
@@ -168,7 +169,7 @@ public final class ControllerConfigReader {
 
     /** Nobody needs this name until somebody enrolls, so a wrong one does not stop a controller that works. */
     private void warnOfApiAddress(String address, List<WebServer> web) {
-        String host = TransportAddress.parse("tls:" + address).host();
+        String host = HostPort.parse(address).host();
         List<Identity> certificates = web.stream()
                 .filter(server -> server.bindings().contains("edge-client"))
                 .map(server -> server.identity().get())
@@ -329,7 +330,7 @@ public final class ControllerConfigReader {
      * know the other names of the certificate. A name that only this machine understands comes last.
      */
     private static String reachableHost(Identity identity, String apiAddress) {
-        String ofClients = TransportAddress.parse("tls:" + apiAddress).host();
+        String ofClients = HostPort.parse(apiAddress).host();
         return Stream.concat(
                         Stream.of(ofClients).filter(identity::coversHost),
                         IdentitySection.serverHosts(identity).stream().filter(host -> !host.contains("*")))

@@ -16,6 +16,7 @@ import io.zitipekko.config.section.TunnelSection;
 import io.zitipekko.config.section.WebSection;
 import io.zitipekko.config.section.WebSocketSection;
 import io.zitipekko.config.section.XgressSection;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.dial.HttpProxy;
@@ -225,8 +226,7 @@ public final class RouterConfigReader {
         if (!type.equals("http")) {
             throw s.wrong("type", type, "http or none");
         }
-        TransportAddress address = s.parsed("address", "host:port", text -> TransportAddress.parse("tcp:" + text))
-                .orElseThrow(() -> s.missing("address"));
+        HostPort address = s.parsed("address", "host:port", HostPort::parse).orElseThrow(() -> s.missing("address"));
         String password = s.text("password").orElse("");
         return Optional.of(s.text("username")
                 .map(user -> HttpProxy.of(address.host(), address.port(), user, password))

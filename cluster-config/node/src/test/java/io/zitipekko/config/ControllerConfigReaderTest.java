@@ -7,12 +7,12 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.event.output.EventSubscription;
-import io.zitipekko.actors.controller.settings.AddressRange;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
 import io.zitipekko.actors.controller.settings.TokenDurations;
 import io.zitipekko.actors.model.entity.Controller;
+import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertificateAuthority;
@@ -490,7 +490,7 @@ final class ControllerConfigReaderTest {
     void readsWhereKeysOfExternalSignersMayBeFetched() throws IOException {
         KeyFetchSettings read = read(withKeyFetch(
                         """
-                        {blockPrivateAddresses: false, deniedIPs: [10.0.0.1], allowedIPs: 10.0.0.0/8,
+                        {blockPrivateAddresses: false, deniedIPs: [010.000.000.001], allowedIPs: 10.0.0.1/8,
                          deniedHostnames: [bad.example.com], allowedHostnames: ["*.example.com"],
                          timeout: 2s, maxRedirects: 0}"""))
                 .settings()
@@ -499,8 +499,8 @@ final class ControllerConfigReaderTest {
         assertThat(read)
                 .isEqualTo(new KeyFetchSettings(
                         false,
-                        List.of(AddressRange.of("10.0.0.1")),
-                        List.of(AddressRange.of("10.0.0.0/8")),
+                        List.of(AddressRange.parse("10.0.0.1")),
+                        List.of(AddressRange.parse("10.0.0.0/8")),
                         List.of("bad.example.com"),
                         List.of("*.example.com"),
                         Duration.ofSeconds(2),
@@ -517,6 +517,7 @@ final class ControllerConfigReaderTest {
         refused(withKeyFetch("{deniedIPs: [10.0.0.0/33]}"), key + "deniedIPs", "10.0.0.0/33");
         refused(withKeyFetch("{allowedIPs: [idp.example.com]}"), key + "allowedIPs", "idp.example.com");
         refused(withKeyFetch("{deniedHostnames: [10.0.0.1]}"), key + "deniedHostnames", "10.0.0.1");
+        refused(withKeyFetch("{deniedIPs: [999.1.1.1]}"), key + "deniedIPs", "999.1.1.1");
         refused(withKeyFetch("{timeout: 0s}"), key + "timeout");
         refused(withKeyFetch("{maxRedirects: -1}"), key + "maxRedirects");
         refused(withKeyFetch("{blockPrivateAddresses: ture}"), key + "blockPrivateAddresses", "ture");
@@ -723,7 +724,6 @@ final class ControllerConfigReaderTest {
                 read(withPekko("{host: '::1', port: 6264}")).cluster();
 
         assertThat(cluster.address()).contains("[::1]:6264");
-        assertThat(cluster.hostInAddresses()).isEqualTo("[::1]");
     }
 
     @Test
@@ -757,8 +757,8 @@ final class ControllerConfigReaderTest {
         }
         assertThat(read(withPekko("{host: 2nd-ctrl.example, port: 1, bind: ctrl_2}"))
                         .cluster()
-                        .hostInAddresses())
-                .isEqualTo("2nd-ctrl.example");
+                        .address())
+                .contains("2nd-ctrl.example:1");
     }
 
     @Test

@@ -31,6 +31,9 @@ class NamesFuzzTest {
                         "TLS 1.3 X25519MLKEM768",
                         "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01",
                         "256.1.1.1",
+                        "10.0.0.1/8",
+                        "2001:db8::/32",
+                        "[::1]:80",
                         "::ffff:1.2.3.4")
                 .map(text -> text.getBytes(StandardCharsets.UTF_8));
     }
@@ -41,6 +44,9 @@ class NamesFuzzTest {
         String text = new String(bytes, StandardCharsets.UTF_8);
         Bounds.hold(bytes.length, () -> {
             stable(text, TransportAddress::parse);
+            stable(text, HostPort::parse);
+            stable(text, host -> HostPort.parse(host, 1));
+            stable(text, AddressRange::parse);
             stable(text, SpiffeId::parse);
             stable(text, VersionInfo::parse);
             stable(text, Fingerprint::new);

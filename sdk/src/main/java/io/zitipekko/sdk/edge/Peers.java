@@ -2,6 +2,7 @@ package io.zitipekko.sdk.edge;
 
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.sdk.auth.EdgeRouterDetail;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import java.net.URI;
 import java.util.ArrayList;
@@ -41,12 +42,9 @@ public final class Peers {
 
     public synchronized void controllers(List<URI> known) {
         controllers = known.stream()
-                .map(api -> {
-                    // A host with an underscore is no host for URI.
-                    String authority = api.getAuthority();
-                    boolean withPort = authority.lastIndexOf(':') > authority.lastIndexOf(']');
-                    return TransportAddress.parse("tls:" + authority + (withPort ? "" : ":" + HTTPS));
-                })
+                // A host with an underscore is no host for URI.
+                .map(api -> HostPort.parse(api.getAuthority(), HTTPS))
+                .map(address -> TransportAddress.tls(address.host(), address.port()))
                 .toList();
         tell();
     }

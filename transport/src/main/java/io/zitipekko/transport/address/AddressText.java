@@ -14,7 +14,7 @@ public final class AddressText {
     /** An address as {@code host:port} or {@code [2001:db8::1]:port}, for people. Makes no name look-up. */
     public static String of(InetSocketAddress address) {
         String host = address.getHostString();
-        return (host.indexOf(':') >= 0 ? "[" + shortened(host) + "]" : host) + ":" + address.getPort();
+        return new HostPort(host.indexOf(':') >= 0 ? shortened(host) : host, address.getPort()).toString();
     }
 
     /** An IP address as {@code 192.0.2.1} or {@code 2001:db8::1}, without its zone. */

@@ -3,7 +3,6 @@ package io.zitipekko.transport.address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.net.UnknownHostException;
 
 /** The interface at which a node listens for other nodes, when its file names only its address for them. */
 public final class ListeningInterface {
@@ -18,15 +17,19 @@ public final class ListeningInterface {
      * @param host name or address of this node for the others, without brackets
      */
     public static String of(String host) {
-        return host.equalsIgnoreCase("localhost") || AddressPattern.isLiteral(host) && isHere(host) ? host : ALL;
+        return host.equalsIgnoreCase("localhost")
+                        || IpLiteral.parse(host)
+                                .filter(ListeningInterface::isHere)
+                                .isPresent()
+                ? host
+                : ALL;
     }
 
     /** An address behind address translation belongs to another machine. */
-    private static boolean isHere(String address) {
+    private static boolean isHere(InetAddress address) {
         try {
-            InetAddress parsed = InetAddress.getByName(address);
-            return parsed.isLoopbackAddress() || NetworkInterface.getByInetAddress(parsed) != null;
-        } catch (UnknownHostException | SocketException e) {
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException e) {
             return false;
         }
     }

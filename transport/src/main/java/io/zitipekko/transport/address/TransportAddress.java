@@ -1,5 +1,6 @@
 package io.zitipekko.transport.address;
 
+import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -17,15 +18,10 @@ public record TransportAddress(String type, String host, int port) {
         if (port < 0 || port > 65535) {
             throw new IllegalArgumentException("port: " + port + " (expected: 0..65535)");
         }
-        if (type.isEmpty() || host.isEmpty() || host.chars().anyMatch(TransportAddress::isNoPartOfAHost)) {
+        if (type.isEmpty() || !HostPort.isHost(host)) {
             throw new IllegalArgumentException(
                     "address '" + type + ":" + host + ":" + port + "' (expected: type:host:port)");
         }
-    }
-
-    /** Characters that would change the meaning of an address or break its line. */
-    private static boolean isNoPartOfAHost(int c) {
-        return c <= ' ' || c == 0x7f || c == '/' || c == '[' || c == ']' || c == '@' || c == '\\';
     }
 
     /** A TLS address. Every node supports this type. */
@@ -41,34 +37,18 @@ public record TransportAddress(String type, String host, int port) {
     public static TransportAddress parse(String text) {
         Objects.requireNonNull(text, "text");
         int typeEnd = text.indexOf(':');
-        int portStart = text.lastIndexOf(':');
-        if (typeEnd <= 0 || portStart <= typeEnd) {
-            throw new IllegalArgumentException(
-                    "address '" + text + "' (expected: type:host:port, e.g. tls:router.example:3022)");
-        }
-        String host = text.substring(typeEnd + 1, portStart);
-        if (host.startsWith("//")) {
-            host = host.substring(2);
-        }
-        if (host.startsWith("[") && host.endsWith("]")) {
-            host = host.substring(1, host.length() - 1);
-        } else if (host.indexOf(':') >= 0) {
-            throw new IllegalArgumentException("address '" + text + "' (expected: an IPv6 host in brackets)");
-        }
-        try {
-            return new TransportAddress(
-                    text.substring(0, typeEnd).toLowerCase(java.util.Locale.ROOT),
-                    host,
-                    Integer.parseInt(text.substring(portStart + 1)));
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(
-                    "address '" + text + "' (expected: a decimal port after the last ':')", e);
-        }
+        String rest = text.substring(typeEnd + 1);
+        return HostPort.tryParse(rest.startsWith("//") ? rest.substring(2) : rest)
+                .filter(address -> typeEnd > 0)
+                .map(address -> new TransportAddress(
+                        text.substring(0, typeEnd).toLowerCase(Locale.ROOT), address.host(), address.port()))
+                .orElseThrow(() -> new IllegalArgumentException("address '" + text
+                        + "' (expected: type:host:port, e.g. tls:router.example:3022 or tls:[2001:db8::1]:3022)"));
     }
 
     /** {@code host:port} with IPv6 in brackets. */
     public String hostAndPort() {
-        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+        return new HostPort(host, port).toString();
     }
 
     /** The form used in REST answers: {@code type://host:port}. */

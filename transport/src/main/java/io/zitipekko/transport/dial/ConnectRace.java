@@ -1,5 +1,6 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.eventloop.Selectors;
 import io.zitipekko.transport.eventloop.Watch;
 import io.zitipekko.transport.linux.OwnSockets;
@@ -185,7 +186,7 @@ final class ConnectRace {
     }
 
     private String target() {
-        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+        return new HostPort(host, port).toString();
     }
 
     private static String nameFailure(Throwable reason) {

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.address.HostPort;
 import java.net.Authenticator;
 import java.net.InetSocketAddress;
 import java.net.PasswordAuthentication;
@@ -106,7 +107,7 @@ public record HttpProxy(String host, int port, Optional<String> authorization) {
             if (selector == null) {
                 return Optional.empty();
             }
-            URI server = URI.create("https://" + (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port);
+            URI server = URI.create("https://" + new HostPort(host, port));
             return selector.select(server).stream()
                     .findFirst()
                     .filter(proxy -> proxy.type() == Proxy.Type.HTTP)
@@ -187,6 +188,6 @@ public record HttpProxy(String host, int port, Optional<String> authorization) {
 
     @Override
     public String toString() {
-        return host + ":" + port;
+        return new HostPort(host, port).toString();
     }
 }

@@ -1,9 +1,10 @@
 package io.zitipekko.transport.dial;
 
-import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.address.IpLiteral;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -26,14 +27,10 @@ final class NameLookUps {
     }
 
     CompletionStage<List<InetAddress>> addresses(String host) {
-        byte[] ip = AddressPattern.literal(host);
-        if (ip != null) {
+        Optional<InetAddress> ip = IpLiteral.parse(host);
+        if (ip.isPresent()) {
             // It must not wait behind names that a dead name server holds up.
-            try {
-                return CompletableFuture.completedFuture(List.of(InetAddress.getByAddress(ip)));
-            } catch (UnknownHostException e) {
-                return CompletableFuture.failedFuture(e);
-            }
+            return CompletableFuture.completedFuture(List.of(ip.get()));
         }
         CompletableFuture<List<InetAddress>> mine = new CompletableFuture<>();
         CompletableFuture<List<InetAddress>> other = running.putIfAbsent(host, mine);

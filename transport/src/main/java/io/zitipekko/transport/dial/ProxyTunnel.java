@@ -1,5 +1,6 @@
 package io.zitipekko.transport.dial;
 
+import io.zitipekko.transport.address.HostPort;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -65,7 +66,7 @@ final class ProxyTunnel extends GraphStage<BidiShape<ByteString, ByteString, Byt
     ProxyTunnel(HttpProxy proxy, String host, int port, CompletableFuture<Done> whenConnected) {
         this.whenConnected = whenConnected;
         this.proxy = proxy;
-        this.target = (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+        this.target = new HostPort(host, port).toString();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.zitipekko.transport.identity;
 
+import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import java.net.InetAddress;
@@ -10,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.ASN1String;
 import org.bouncycastle.asn1.x500.RDN;
@@ -23,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads names from a certificate. A name proves nothing: see {@link LeafVerifier}. */
 public final class CertificateNames {
-    private static final Pattern LIKE_IPV6 = Pattern.compile("[0-9a-fA-F:.]+");
-    private static final Pattern LIKE_IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
-
     private CertificateNames() {}
 
     /** The last CN of the subject; empty when the subject has none or cannot be read. */
@@ -133,24 +131,11 @@ public final class CertificateNames {
 
     /** The bytes of a textual IP address, without asking any resolver; null for a host name. */
     public static byte @Nullable [] literalAddress(String host) {
-        String text = host;
-        if (text.startsWith("[") && text.endsWith("]")) {
-            text = text.substring(1, text.length() - 1);
-        }
+        String text = HostPort.unbracketed(host);
         int zone = text.indexOf('%');
-        if (zone >= 0) {
-            text = text.substring(0, zone);
-        }
-        boolean looksV6 = text.indexOf(':') >= 0 && LIKE_IPV6.matcher(text).matches();
-        boolean looksV4 = LIKE_IPV4.matcher(text).matches();
-        if (!looksV4 && !looksV6) {
-            return null;
-        }
-        try {
-            return InetAddress.getByName(text).getAddress(); // a literal: parsed, never looked up
-        } catch (UnknownHostException notAnAddress) {
-            return null;
-        }
+        return IpLiteral.parse(IpLiteral.unpadded(zone < 0 ? text : text.substring(0, zone)))
+                .map(InetAddress::getAddress)
+                .orElse(null);
     }
 
     private static boolean dnsNameCovers(String pattern, String host) {

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.fleet;
 
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.ListeningInterface;
 import java.util.Optional;
 
@@ -12,14 +13,10 @@ import java.util.Optional;
 public record FleetPort(String host, int port, Optional<String> bind) {
     /** {@code host:port}, with brackets around an IPv6 address. */
     public String address() {
-        return hostInAddresses() + ":" + port;
+        return new HostPort(host, port).toString();
     }
 
     String listensAt() {
         return bind.orElseGet(() -> ListeningInterface.of(host));
-    }
-
-    String hostInAddresses() {
-        return host.indexOf(':') >= 0 ? "[" + host + "]" : host;
     }
 }

@@ -1,6 +1,6 @@
 package io.zitipekko.actors.fleet;
 
-import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.CertificateNames;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -72,7 +72,7 @@ public final class FleetStreams {
      */
     public static InetSocketAddress shown(String hostAndPort) {
         try {
-            TransportAddress address = TransportAddress.parse("tls:" + hostAndPort);
+            HostPort address = HostPort.parse(hostAndPort);
             byte[] literal = CertificateNames.literalAddress(address.host());
             return new InetSocketAddress(
                     InetAddress.getByAddress(address.host(), literal == null ? new byte[4] : literal), address.port());

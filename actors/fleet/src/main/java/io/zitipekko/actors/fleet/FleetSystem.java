@@ -2,6 +2,7 @@ package io.zitipekko.actors.fleet;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.zitipekko.transport.address.HostPort;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,7 @@ public final class FleetSystem {
      */
     public static <T> ActorSystem<T> start(Behavior<T> guardian, FleetPort port, String role, FleetTls tls) {
         Config own = ConfigFactory.parseMap(Map.of(
-                "pekko.remote.artery.canonical.hostname", port.hostInAddresses(),
+                "pekko.remote.artery.canonical.hostname", HostPort.bracketed(port.host()),
                 "pekko.remote.artery.canonical.port", port.port(),
                 "pekko.remote.artery.bind.hostname", port.listensAt(),
                 "pekko.cluster.roles", List.of(role)));

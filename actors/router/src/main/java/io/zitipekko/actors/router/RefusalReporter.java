@@ -1,5 +1,6 @@
 package io.zitipekko.actors.router;
 
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -128,7 +129,6 @@ public final class RefusalReporter {
     }
 
     private static String host(String address) {
-        int colon = address.lastIndexOf(':');
-        return colon < 0 ? address : address.substring(0, colon);
+        return HostPort.tryParse(address).map(HostPort::host).orElse(address);
     }
 }

@@ -5,9 +5,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
-import java.math.BigInteger;
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.address.IpLiteral;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -29,7 +30,9 @@ record Target(List<String> protocols, String address, List<Ports> ports) {
             + "))(?::(?<ports>" + PORTS + "))?)");
     private static final Pattern HOST_NAME = Pattern.compile("(?:\\*\\.)?" + NAME);
     private static final Pattern DIGITS_AND_DOTS = Pattern.compile("[\\d.]+");
-    private static final Pattern IPV4 = Pattern.compile("(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(?:\\.(?!$)|$)){4}");
+    /** OpenZiti's tunnelers refuse an IPv4 address with a leading zero. */
+    private static final Pattern LEADING_ZERO = Pattern.compile("(?:[\\d.]*\\.)?0\\d[\\d.]*");
+
     private static final List<String> TCP = List.of("tcp");
     private static final List<String> BOTH = List.of("tcp", "udp");
     private static final List<Ports> ALL_PORTS = List.of(new Ports(1, 65_535));
@@ -90,25 +93,16 @@ record Target(List<String> protocols, String address, List<Ports> ports) {
             }
             return;
         }
-        byte[] address = literal(host);
-        if (slash >= 0) {
-            String length = text.substring(slash + 1);
-            int hostBits = length.matches("\\d{1,3}") ? address.length * Byte.SIZE - Integer.parseInt(length) : -1;
-            int lowest = new BigInteger(1, address).getLowestSetBit();
-            if (hostBits < 0 || lowest >= 0 && lowest < hostBits) {
-                throw new IllegalArgumentException(
-                        "'" + text + "' is not a subnet (expected: its first address, e.g. 10.0.0.0/24)");
-            }
-        }
-    }
-
-    /** The JDK looks up neither a valid IPv4 address nor a text in brackets. */
-    private static byte[] literal(String host) {
-        try {
-            return InetAddress.getByName(IPV4.matcher(host).matches() ? host : "[" + host + "]")
-                    .getAddress();
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("'" + host + "' is not an IP address", e);
+        InetAddress address = IpLiteral.parse(host)
+                .filter(ip -> !LEADING_ZERO.matcher(host).matches())
+                .orElseThrow(() -> new IllegalArgumentException("'" + host + "' is not an IP address"));
+        // 10.0.0.1/8 could mean the host or its subnet, and the text goes into configs as it is.
+        if (!text.equals(text.strip())
+                || AddressRange.tryParse(text)
+                        .filter(range -> range.address().equals(address))
+                        .isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a subnet (expected: its first address, e.g. 10.0.0.0/24)");
         }
     }
 
@@ -184,7 +178,7 @@ record Target(List<String> protocols, String address, List<Ports> ports) {
     public String toString() {
         boolean whole = hasManyAddresses() && ports.equals(ALL_PORTS);
         return (protocols.equals(whole ? BOTH : TCP) ? "" : String.join("+", protocols) + ":")
-                + (address.contains(":") && !hasManyAddresses() ? "[" + address + "]" : address)
+                + (hasManyAddresses() ? address : HostPort.bracketed(address))
                 + (whole ? "" : ports.stream().map(Ports::toString).collect(Collectors.joining(",", ":", "")));
     }
 }

@@ -2,6 +2,7 @@ package io.zitipekko.command.create;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.config.MinimalConfigs;
+import io.zitipekko.transport.address.HostPort;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -28,16 +29,16 @@ abstract class RouterKinds implements Runnable {
             paramLabel = "HOST:PORT",
             description =
                     "Address to advertise (default: ZITI_ROUTER_ADVERTISED_ADDRESS and ZITI_ROUTER_PORT, else localhost:3022).")
-    String address =
-            variable("ZITI_ROUTER_ADVERTISED_ADDRESS", "localhost") + ":" + variable("ZITI_ROUTER_PORT", "3022");
+    String address = HostPort.bracketed(variable("ZITI_ROUTER_ADVERTISED_ADDRESS", "localhost")) + ":"
+            + variable("ZITI_ROUTER_PORT", "3022");
 
     @Option(
             names = "--controller",
             paramLabel = "HOST:PORT",
             description =
                     "Controller address (default: ZITI_CTRL_ADVERTISED_ADDRESS and ZITI_CTRL_ADVERTISED_PORT, else localhost:1280).")
-    String controller =
-            variable("ZITI_CTRL_ADVERTISED_ADDRESS", "localhost") + ":" + variable("ZITI_CTRL_ADVERTISED_PORT", "1280");
+    String controller = HostPort.bracketed(variable("ZITI_CTRL_ADVERTISED_ADDRESS", "localhost")) + ":"
+            + variable("ZITI_CTRL_ADVERTISED_PORT", "1280");
 
     @Option(names = "--tunneler", hidden = true)
     boolean ofEarlierReleases;

@@ -2,6 +2,7 @@ package io.zitipekko.command.pki;
 
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.provider.NativeCryptography;
@@ -70,7 +71,7 @@ public final class PkiCommand {
         List<String> addresses() {
             return Stream.concat(
                             dns.stream().filter(name -> CertificateNames.literalAddress(name) != null), ips.stream())
-                    .map(address -> address.replaceAll("^\\[|]$", ""))
+                    .map(HostPort::unbracketed)
                     .toList();
         }
     }

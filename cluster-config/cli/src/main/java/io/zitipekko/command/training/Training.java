@@ -2,6 +2,7 @@ package io.zitipekko.command.training;
 
 import io.zitipekko.command.CommandTraining;
 import io.zitipekko.command.Main;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,7 +57,7 @@ public final class Training {
         first.join();
         // Most starts find a data directory.
         start(command);
-        int port = Integer.parseInt(address.substring(address.indexOf(':') + 1));
+        int port = HostPort.parse(address).port();
         Milestone.until("the controller's restart", () -> listens(port));
         Milestone.RESTARTED.reach();
         Milestone.VERIFIED.await();

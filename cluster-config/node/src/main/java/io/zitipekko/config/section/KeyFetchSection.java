@@ -1,7 +1,8 @@
 package io.zitipekko.config.section;
 
-import io.zitipekko.actors.controller.settings.AddressRange;
 import io.zitipekko.actors.controller.settings.KeyFetchSettings;
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.IpLiteral;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -54,20 +55,17 @@ public final class KeyFetchSection {
 
     private static List<AddressRange> addresses(Section section, String key) {
         return section.texts(key).stream()
-                .map(text -> {
-                    try {
-                        return AddressRange.of(text.strip());
-                    } catch (IllegalArgumentException e) {
-                        throw section.wrong(key, text, "an address such as 10.1.2.3, or a range such as 10.0.0.0/8");
-                    }
-                })
+                .map(text -> AddressRange.tryParse(IpLiteral.unpadded(text))
+                        .orElseThrow(() ->
+                                section.wrong(key, text, "an address such as 10.1.2.3, or a range such as 10.0.0.0/8")))
                 .toList();
     }
 
     private static List<String> hostNames(Section section, String key) {
         return section.texts(key).stream()
                 .map(text -> {
-                    if (!HOST_NAME.matcher(text.strip()).matches() || AddressRange.isAddress(text.strip())) {
+                    if (!HOST_NAME.matcher(text.strip()).matches()
+                            || text.strip().matches("\\d+(\\.\\d+){3}")) {
                         throw section.wrong(key, text, "a hostname such as idp.example.com or *.example.com");
                     }
                     return text.strip();

@@ -9,7 +9,7 @@ import io.zitipekko.config.ControllerConfig.BindPoint;
 import io.zitipekko.config.ControllerConfig.OidcOptions;
 import io.zitipekko.config.ControllerConfig.Timeouts;
 import io.zitipekko.config.ControllerConfig.WebServer;
-import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.ReloadingIdentity;
@@ -96,9 +96,9 @@ public final class WebSection {
                             + ": listening on the overlay is not supported, so this bind point is ignored");
                     continue;
                 }
-                TransportAddress at = TransportAddress.parse("tls:" + hostAndPort(b, "interface"));
+                HostPort at = HostPort.parse(hostAndPort(b, "interface"));
                 String address = hostAndPort(b, "address");
-                String host = TransportAddress.parse("tls:" + address).host();
+                String host = HostPort.parse(address).host();
                 if (!certificates.coversHost(host)) {
                     uncovered(b.at("address"), address, certificates);
                 }
@@ -138,7 +138,7 @@ public final class WebSection {
             return Optional.empty();
         }
         String address = hostAndPort(bindPoint, "newAddress");
-        if (certificates.coversHost(TransportAddress.parse("tls:" + address).host())) {
+        if (certificates.coversHost(HostPort.parse(address).host())) {
             return Optional.of(address);
         }
         warnings.add(file + ": " + bindPoint.at("newAddress") + ": '" + address
@@ -255,8 +255,7 @@ public final class WebSection {
     }
 
     public static String hostAndPort(Section s, String key) {
-        return s.parsed(key, "host:port", text -> TransportAddress.parse("tls:" + text)
-                        .hostAndPort())
+        return s.parsed(key, "host:port", text -> HostPort.parse(text).toString())
                 .orElseThrow(() -> s.missing(key));
     }
 }

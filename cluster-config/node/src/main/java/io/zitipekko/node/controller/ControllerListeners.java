@@ -2,6 +2,7 @@ package io.zitipekko.node.controller;
 
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.refusal.RefusalSink;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.listener.ListenerLimits;
@@ -41,29 +42,27 @@ final class ControllerListeners {
             List<TlsServerProtocol> control,
             Function<ControllerConfig.WebServer, TlsServerProtocol> http,
             Function<String, RefusalSink> refusals) {
-        Map<String, List<TlsServerProtocol>> sockets = new LinkedHashMap<>();
+        Map<HostPort, List<TlsServerProtocol>> sockets = new LinkedHashMap<>();
         var address = file.settings().control();
-        sockets.computeIfAbsent(key(address.bindHost(), address.bindPort()), k -> new ArrayList<>())
+        sockets.computeIfAbsent(new HostPort(address.bindHost(), address.bindPort()), k -> new ArrayList<>())
                 .addAll(control);
         for (ControllerConfig.WebServer web : file.web()) {
             TlsServerProtocol protocol = http.apply(web);
-            web.bindPoints()
-                    .forEach(p -> sockets.computeIfAbsent(key(p.bindHost(), p.bindPort()), k -> new ArrayList<>())
-                            .add(protocol));
+            web.bindPoints().forEach(p -> sockets.computeIfAbsent(
+                            new HostPort(p.bindHost(), p.bindPort()), k -> new ArrayList<>())
+                    .add(protocol));
         }
         ControllerListeners listeners = new ControllerListeners();
         CompletionStage<Void> all = CompletableFuture.completedFuture(null);
-        for (Map.Entry<String, List<TlsServerProtocol>> socket : sockets.entrySet()) {
-            int colon = socket.getKey().lastIndexOf(':');
-            String host = socket.getKey().substring(0, colon);
-            int port = Integer.parseInt(socket.getKey().substring(colon + 1));
+        for (Map.Entry<HostPort, List<TlsServerProtocol>> socket : sockets.entrySet()) {
+            HostPort at = socket.getKey();
             all = all.thenCompose(v -> SharedTlsListener.bind(
                             system,
-                            host,
-                            port,
+                            at.host(),
+                            at.port(),
                             socket.getValue(),
                             ListenerLimits.DEFAULT,
-                            refusals.apply(socket.getKey()))
+                            refusals.apply(at.toString()))
                     .<Void>handle((listener, failure) -> {
                         if (failure == null) {
                             listeners.bound.add(listener);
@@ -83,10 +82,6 @@ final class ControllerListeners {
                                 .close()
                                 .thenCompose(v -> CompletableFuture.<ControllerListeners>failedFuture(failure)))
                 .thenCompose(stage -> stage);
-    }
-
-    private static String key(String host, int port) {
-        return host + ":" + port;
     }
 
     /** Closes all listeners and their connections. Never fails. */

@@ -24,6 +24,7 @@ import io.zitipekko.node.logging.LogNames;
 import io.zitipekko.node.openziti.UnfinishedImport;
 import io.zitipekko.node.router.TokenCertificates;
 import io.zitipekko.node.trace.TracedSystem;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Fingerprint;
@@ -208,7 +209,7 @@ final class ControllerSystem {
         Config usual = ConfigFactory.parseResourcesAnySyntax("ziti-controller-node");
         Map<String, Object> artery = Map.of(
                 "transport", "tls-tcp",
-                "canonical.hostname", cluster.hostInAddresses(),
+                "canonical.hostname", HostPort.bracketed(cluster.host().orElse("")),
                 "canonical.port", cluster.port(),
                 "bind.hostname", cluster.listensAt());
         return ActorSystemSetup.create(
@@ -254,8 +255,7 @@ final class ControllerSystem {
      */
     private static Supplier<SigningKey> signingKey(ControllerConfig file) {
         Supplier<Identity> serving = serving(file);
-        String host = TransportAddress.parse("tls:" + file.settings().edgeApi().hostAndPort())
-                .host();
+        String host = HostPort.parse(file.settings().edgeApi().hostAndPort()).host();
         AtomicReference<Signing> last = new AtomicReference<>();
         return () -> {
             Identity now = serving.get();

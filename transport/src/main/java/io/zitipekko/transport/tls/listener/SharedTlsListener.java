@@ -1,5 +1,6 @@
 package io.zitipekko.transport.tls.listener;
 
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;
@@ -121,7 +122,7 @@ public final class SharedTlsListener {
             return CompletableFuture.completedFuture(listener);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(
-                    new TlsException("cannot listen on " + host + ":" + port + ": " + Explanation.of(e), e));
+                    new TlsException("cannot listen on " + new HostPort(host, port) + ": " + Explanation.of(e), e));
         }
     }
 

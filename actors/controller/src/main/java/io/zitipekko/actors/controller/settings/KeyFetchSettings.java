@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.settings;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import io.zitipekko.transport.address.AddressRange;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,8 +1,9 @@
 package io.zitipekko.actors.tunneler.config;
 
 import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.IpLiteral;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,24 +28,19 @@ public record AddressTranslation(String from, String to, int prefixLength) {
     /** The translated address; null if this translation does not concern it. */
     @Nullable
     String apply(String address) {
-        byte[] ip = AddressPattern.literal(address);
-        byte[] target = AddressPattern.literal(to);
-        if (ip == null
-                || target == null
-                || new AddressPattern(from + "/" + prefixLength)
-                        .precision(address)
-                        .isEmpty()) {
+        AddressRange source = new AddressRange(IpLiteral.parse(from).orElseThrow(), prefixLength);
+        InetAddress ip = IpLiteral.parse(address).filter(source::contains).orElse(null);
+        if (ip == null) {
             return null;
         }
-        for (int i = 0; i < ip.length; i++) {
-            int networkBits = Math.max(0, Math.min(8, prefixLength - 8 * i));
-            int network = 0xff << (8 - networkBits) & 0xff;
-            ip[i] = (byte) (target[i] & network | ip[i] & ~network);
+        byte[] bytes = ip.getAddress();
+        byte[] oldPrefix = source.address().getAddress();
+        byte[] newPrefix = new AddressRange(IpLiteral.parse(to).orElseThrow(), prefixLength)
+                .address()
+                .getAddress();
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) (bytes[i] & ~oldPrefix[i] | newPrefix[i]);
         }
-        try {
-            return InetAddress.getByAddress(ip).getHostAddress();
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException(e);
-        }
+        return IpLiteral.of(bytes).getHostAddress();
     }
 }

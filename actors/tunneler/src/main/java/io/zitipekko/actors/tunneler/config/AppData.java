@@ -5,8 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.overlay.Catalog;
 import io.zitipekko.actors.tunneler.overlay.Client;
-import io.zitipekko.transport.address.AddressPattern;
 import io.zitipekko.transport.address.AddressText;
+import io.zitipekko.transport.address.HostPort;
+import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
 import java.io.IOException;
@@ -115,26 +116,12 @@ public record AppData(Map<String, String> values) {
 
     /** The address from which the client wants the server to see the connection; empty for any. */
     Optional<InetSocketAddress> source() {
-        return find(SOURCE).filter(text -> !text.isEmpty()).map(text -> {
-            // An IPv6 address without a port has several colons and no brackets.
-            boolean bare =
-                    !text.startsWith("[") && text.chars().filter(c -> c == ':').count() != 1;
-            int colon = text.lastIndexOf(':');
-            String host = bare ? text : text.substring(0, Math.max(0, colon)).replaceAll("[\\[\\]]", "");
-            try {
-                if (AddressPattern.isLiteral(host)) {
-                    return new InetSocketAddress(host, bare ? 0 : Integer.parseInt(text.substring(colon + 1)));
-                }
-            } catch (IllegalArgumentException e) {
-                throw new RouteException(RouteErrorCode.GENERIC, wrongSource(text), e);
-            }
-            throw new RouteException(RouteErrorCode.GENERIC, wrongSource(text));
-        });
-    }
-
-    private static String wrongSource(String text) {
-        return "source address '" + text
-                + "' of the service's intercept.v1 (expected: an IP address, or one with a port)";
+        return find(SOURCE).filter(text -> !text.isEmpty()).map(text -> HostPort.tryParse(text, 0)
+                .flatMap(source -> IpLiteral.parse(source.host()).map(ip -> new InetSocketAddress(ip, source.port())))
+                .orElseThrow(() -> new RouteException(
+                        RouteErrorCode.GENERIC,
+                        "source address '" + text
+                                + "' of the service's intercept.v1 (expected: an IP address, or one with a port)")));
     }
 
     /** Whether the client wants its names looked up over the service. */

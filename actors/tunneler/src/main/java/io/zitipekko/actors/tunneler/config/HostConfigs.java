@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.overlay.Precedence;
 import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.text.GoDuration;
@@ -123,8 +124,7 @@ public final class HostConfigs {
             throw new IllegalArgumentException(
                     "proxy of type '" + json.path("type").asText() + "' (expected: http)");
         }
-        TransportAddress address =
-                TransportAddress.parse("tcp:" + json.path("address").asText());
+        HostPort address = HostPort.parse(json.path("address").asText());
         return new HttpProxy(address.host(), address.port(), Optional.empty());
     }
 
@@ -132,7 +132,8 @@ public final class HostConfigs {
         boolean anyProtocol = json.path("forwardProtocol").asBoolean();
         boolean anyAddress = json.path("forwardAddress").asBoolean();
         boolean anyPort = json.path("forwardPort").asBoolean();
-        String address = withoutBrackets(
+        // OpenZiti's routers need brackets around an IPv6 address. We take it with and without them.
+        String address = HostPort.unbracketed(
                 json.path("address").asText(json.path("hostname").asText("")));
         if (!anyAddress && address.isBlank()) {
             throw new IllegalArgumentException("address is missing");
@@ -155,11 +156,6 @@ public final class HostConfigs {
                                 translation.path("prefixLength").asInt()))
                         .sorted(Comparator.comparingInt(translation -> -translation.prefixLength()))
                         .toList());
-    }
-
-    /** OpenZiti's routers need brackets around an IPv6 address. We take it with and without them. */
-    private static String withoutBrackets(String address) {
-        return address.startsWith("[") && address.endsWith("]") ? address.substring(1, address.length() - 1) : address;
     }
 
     private static HealthCheck check(JsonNode json, HealthCheck.Probe probe) {

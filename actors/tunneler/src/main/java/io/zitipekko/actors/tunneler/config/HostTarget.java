@@ -1,6 +1,7 @@
 package io.zitipekko.actors.tunneler.config;
 
 import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
@@ -110,7 +111,7 @@ public record HostTarget(
 
     @Override
     public String toString() {
-        String host = address.isEmpty() ? "*" : address.indexOf(':') >= 0 ? "[" + address + "]" : address;
+        String host = address.isEmpty() ? "*" : HostPort.bracketed(address);
         return (protocol.isEmpty() ? "*" : protocol) + ":" + host + ":" + (port < 0 ? "*" : Integer.toString(port));
     }
 }

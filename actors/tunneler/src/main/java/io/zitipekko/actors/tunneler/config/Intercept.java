@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.dns.HostNames;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.transport.address.AddressRange;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +26,9 @@ public record Intercept(
         List<Protocol> protocols,
         List<String> names,
         List<String> domains,
-        List<Network> networks,
+        List<AddressRange> networks,
         List<PortRange> ports,
-        List<Network> sources,
+        List<AddressRange> sources,
         String sourceIp) {
     static final String INTERCEPT = "intercept.v1";
     private static final String CLIENT = "ziti-tunneler-client.v1";
@@ -98,7 +99,9 @@ public record Intercept(
                 HostConfigs.each(json.path("portRanges"))
                         .map(range -> range(range.path("low"), range.path("high")))
                         .toList(),
-                texts(json.path("allowedSourceAddresses")).map(Network::parse).toList(),
+                texts(json.path("allowedSourceAddresses"))
+                        .map(AddressRange::parse)
+                        .toList(),
                 json.path("sourceIp").asText("").strip());
     }
 
@@ -115,16 +118,16 @@ public record Intercept(
             List<Protocol> protocols,
             List<String> addresses,
             List<PortRange> ports,
-            List<Network> sources,
+            List<AddressRange> sources,
             String sourceIp) {
         List<String> names = new ArrayList<>();
         List<String> domains = new ArrayList<>();
-        List<Network> networks = new ArrayList<>();
+        List<AddressRange> networks = new ArrayList<>();
         for (String address : addresses) {
             if (address.contains("/")
                     || address.contains(":")
                     || NUMERIC.matcher(address).matches()) {
-                networks.add(Network.parse(address));
+                networks.add(AddressRange.parse(address));
             } else if (address.startsWith("*.")) {
                 domains.add(name(address.substring(2), address));
             } else {

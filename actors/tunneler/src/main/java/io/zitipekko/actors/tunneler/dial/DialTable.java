@@ -1,11 +1,11 @@
 package io.zitipekko.actors.tunneler.dial;
 
 import io.zitipekko.actors.tunneler.config.Intercept;
-import io.zitipekko.actors.tunneler.config.Network;
 import io.zitipekko.actors.tunneler.config.PortRange;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
+import io.zitipekko.transport.address.AddressRange;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +49,7 @@ public final class DialTable {
     private final List<DialedService> services;
     private final Map<String, DialedService> byName = new HashMap<>();
     /**
-     * By a name, a {@link Domain} or a {@link Network}, and then by the lowest node above the whole port range. So only
+     * By a name, a {@link Domain} or a {@link AddressRange}, and then by the lowest node above the whole port range. So only
      * rules that overlap share a list.
      */
     private final Map<Object, Map<Integer, List<Rule>>> rules = new HashMap<>();
@@ -94,7 +94,7 @@ public final class DialTable {
         Intercept intercept = rule.intercept();
         intercept.names().forEach(name -> add(name, rule));
         intercept.domains().forEach(domain -> add(new Domain(domain), rule));
-        for (Network network : intercept.networks()) {
+        for (AddressRange network : intercept.networks()) {
             add(network, rule);
             prefixLengths.add(network.prefixLength());
         }
@@ -156,7 +156,7 @@ public final class DialTable {
         }
         InetAddress ip = client.destination().getAddress();
         if (ip != null) {
-            prefixLengths.tailSet(8 * ip.getAddress().length).forEach(length -> keys.add(new Network(ip, length)));
+            prefixLengths.tailSet(8 * ip.getAddress().length).forEach(length -> keys.add(new AddressRange(ip, length)));
         }
         return keys;
     }

@@ -2,10 +2,11 @@ package io.zitipekko.actors.tunneler.intercept;
 
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.actors.tunneler.dns.PoolRange;
 import io.zitipekko.actors.tunneler.dns.Upstream;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
-import io.zitipekko.actors.tunneler.tproxy.Subnet;
 import io.zitipekko.actors.tunneler.tproxy.Wanted;
+import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.TransportAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -84,7 +85,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
 
     private DialTable table = DialTable.EMPTY;
     private List<Wanted.Entry> entries = List.of();
-    private List<Subnet> pool = List.of();
+    private List<AddressRange> pool = List.of();
     private Wanted sent = Wanted.NOTHING;
 
     private ServiceFollower(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
@@ -159,7 +160,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         // The pool stays when the last name goes, because programs may have cached its addresses.
         if (!names.isEmpty()) {
             pool = Stream.concat(Stream.of(parts.settings().pool()), parts.settings().ipv6Pool().stream())
-                    .map(range -> new Subnet(range.network(), range.prefix()))
+                    .map(PoolRange::network)
                     .toList();
         }
     }

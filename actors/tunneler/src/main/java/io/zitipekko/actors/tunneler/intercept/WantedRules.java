@@ -2,12 +2,11 @@ package io.zitipekko.actors.tunneler.intercept;
 
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.actors.tunneler.config.Intercept;
-import io.zitipekko.actors.tunneler.config.Network;
 import io.zitipekko.actors.tunneler.config.PortRange;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
-import io.zitipekko.actors.tunneler.tproxy.Subnet;
 import io.zitipekko.actors.tunneler.tproxy.Wanted;
+import io.zitipekko.transport.address.AddressRange;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,14 +25,15 @@ final class WantedRules {
     }
 
     private static void add(Intercept intercept, List<Wanted.Entry> entries) {
-        List<Subnet> sources =
-                intercept.sources().stream().map(WantedRules::subnet).toList();
-        for (Network network : intercept.networks()) {
-            Subnet subnet = subnet(network);
+        for (AddressRange network : intercept.networks()) {
             for (Protocol protocol : intercept.protocols()) {
                 for (PortRange ports : intercept.ports()) {
                     entries.add(new Wanted.Entry(
-                            subnet, Wanted.Protocol.valueOf(protocol.name()), ports.low(), ports.high(), sources));
+                            network,
+                            Wanted.Protocol.valueOf(protocol.name()),
+                            ports.low(),
+                            ports.high(),
+                            intercept.sources()));
                 }
             }
         }
@@ -42,29 +42,17 @@ final class WantedRules {
     static Stream<Wanted.Entry> ofNameServer(InetSocketAddress server) {
         return Stream.of(Wanted.Protocol.values())
                 .map(protocol -> new Wanted.Entry(
-                        Subnet.of(server.getAddress()), protocol, server.getPort(), server.getPort(), List.of()));
+                        AddressRange.of(server.getAddress()), protocol, server.getPort(), server.getPort(), List.of()));
     }
 
     /** The addresses that clients of these terminators may choose as their {@code sourceIp}, in a stable order. */
-    static List<Subnet> hostSources(List<HostTerminator> hosted) {
+    static List<AddressRange> hostSources(List<HostTerminator> hosted) {
         return hosted.stream()
                 .flatMap(terminator -> terminator.allowedSources().stream())
                 .distinct()
-                .flatMap(allowed -> network(allowed.text()))
-                .sorted(Comparator.comparing(Subnet::toString))
+                // The schema allows names here, but no source address matches one.
+                .flatMap(allowed -> AddressRange.tryParse(allowed.text()).stream())
+                .sorted(Comparator.comparing(AddressRange::toString))
                 .toList();
-    }
-
-    private static Stream<Subnet> network(String text) {
-        try {
-            return Stream.of(Subnet.parse(text.strip()));
-        } catch (IllegalArgumentException hostName) {
-            // The schema allows names here, but no source address matches one.
-            return Stream.empty();
-        }
-    }
-
-    private static Subnet subnet(Network network) {
-        return new Subnet(network.address(), network.prefixLength());
     }
 }

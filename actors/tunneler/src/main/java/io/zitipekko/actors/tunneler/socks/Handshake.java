@@ -2,9 +2,8 @@ package io.zitipekko.actors.tunneler.socks;
 
 import io.zitipekko.actors.tunneler.dns.HostNames;
 import io.zitipekko.transport.address.AddressPattern;
-import java.net.InetAddress;
+import io.zitipekko.transport.address.IpLiteral;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.pekko.util.ByteString;
@@ -32,10 +31,6 @@ sealed interface Handshake permits SocksHandshake, HttpHandshake {
 
     /** @param address 4 or 16 bytes */
     static InetSocketAddress target(byte[] address, int port) {
-        try {
-            return new InetSocketAddress(InetAddress.getByAddress(address), port);
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException(e);
-        }
+        return new InetSocketAddress(IpLiteral.of(address), port);
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.socks;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.zitipekko.transport.address.HostPort;
 import java.net.InetSocketAddress;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -32,7 +33,6 @@ final class HttpHandshake implements Handshake {
     private static final Pattern REQUEST = Pattern.compile("(" + TOKEN + ") ([^\\x00-\\x20]++) (HTTP/1\\.[01])");
     private static final Pattern FIELD = Pattern.compile("(" + TOKEN + "):([^\\x00\\r]*+)");
     private static final Pattern URL = Pattern.compile("(?is)http://([^/?#]*+)(.*+)");
-    private static final Pattern HOST = Pattern.compile("(?:\\[([^]]++)]|([^:]++))(?::([0-9]{1,5}))?");
     private static final Pattern LOOPBACK = Pattern.compile("(?i)(127\\.0\\.0\\.1|localhost)(:[0-9]++)?");
     private static final Set<String> NOT_FORWARDED =
             Set.of("host", "connection", "keep-alive", "proxy-connection", "proxy-authorization", "te", "upgrade");
@@ -104,7 +104,8 @@ final class HttpHandshake implements Handshake {
             return forward(request, early);
         }
         ByteString granted = ByteString.fromString("HTTP/1.1 200 Connection established\r\n\r\n");
-        return target(request.group(2), -1)
+        return HostPort.tryParse(request.group(2))
+                .flatMap(HttpHandshake::target)
                 .<Step>map(target -> new Step.Connect(target, granted, early, UnaryOperator.identity()))
                 .orElseGet(() -> end(BAD_REQUEST, "the target of CONNECT is invalid (expected: HOST:PORT)"));
     }
@@ -123,7 +124,7 @@ final class HttpHandshake implements Handshake {
 
     private Step forward(Matcher request, ByteString early) {
         Matcher url = URL.matcher(request.group(2));
-        Optional<InetSocketAddress> target = url.matches() ? target(url.group(1), 80) : Optional.empty();
+        Optional<InetSocketAddress> target = url.matches() ? targetOfUrl(url.group(1)) : Optional.empty();
         if (target.isEmpty()) {
             return end(BAD_REQUEST, "the URL is invalid (expected: http://HOST[:PORT]/PATH, or CONNECT for https)");
         }
@@ -151,15 +152,15 @@ final class HttpHandshake implements Handshake {
                 body.get());
     }
 
-    private static Optional<InetSocketAddress> target(String text, int usualPort) {
-        Matcher host = HOST.matcher(text);
-        if (!host.matches()) {
-            return Optional.empty();
-        }
-        int port = host.group(3) == null ? usualPort : Integer.parseInt(host.group(3));
-        return port < 0 || port > 65_535
-                ? Optional.empty()
-                : Handshake.target(host.group(host.group(1) == null ? 2 : 1), port);
+    private static Optional<InetSocketAddress> targetOfUrl(String authority) {
+        // In a URL, an IPv6 address has brackets even without a port.
+        return HostPort.tryParse(authority, 80)
+                .filter(address -> authority.startsWith("[") || !address.host().contains(":"))
+                .flatMap(HttpHandshake::target);
+    }
+
+    private static Optional<InetSocketAddress> target(HostPort address) {
+        return Handshake.target(address.host(), address.port());
     }
 
     /** Empty unless the request has valid Basic credentials. */

@@ -1,9 +1,9 @@
 package io.zitipekko.actors.tunneler.socks;
 
 import io.zitipekko.actors.tunneler.config.Intercept;
-import io.zitipekko.actors.tunneler.config.Network;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.transport.address.AddressRange;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -55,7 +55,7 @@ final class PacFile {
                 port);
     }
 
-    private static String rule(Network network, Intercept intercept) {
+    private static String rule(AddressRange network, Intercept intercept) {
         return intercept.ports().stream()
                 .map(range -> "[" + range.low() + "," + range.high() + "]")
                 .collect(Collectors.joining(

@@ -1,9 +1,13 @@
 package io.zitipekko.actors.tunneler.tproxy;
 
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.linux.LibC;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.List;
 
 /** An IP version, with the names that Linux and its tools have for it. */
 public enum IpFamily {
@@ -26,12 +30,22 @@ public enum IpFamily {
         return address instanceof Inet4Address ? V4 : V6;
     }
 
+    static IpFamily of(AddressRange range) {
+        return of(range.address());
+    }
+
+    /** The ranges of this family that are not part of another one, in order. */
+    List<AddressRange> outermost(Collection<AddressRange> ranges) {
+        return AddressRange.outermost(
+                ranges.stream().filter(range -> of(range) == this).toList());
+    }
+
     InetAddress loopbackAddress() {
         return new InetSocketAddress(loopback, 0).getAddress();
     }
 
     /** The nftables statement that hands a packet to the listener at this port of the loopback address. */
     public String tproxy(int port) {
-        return "tproxy " + nft + " to " + (this == V4 ? loopback : "[" + loopback + "]") + ":" + port + " accept";
+        return "tproxy " + nft + " to " + new HostPort(loopback, port) + " accept";
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.sun.jna.LastErrorException;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException.Missing;
 import io.zitipekko.actors.tunneler.tproxy.TransparentListeners.Ports;
+import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.OwnSockets;
 import java.io.IOException;
@@ -106,8 +107,8 @@ final class KernelRules implements Kernel {
 
     private void change(Wanted wanted) throws IOException {
         Wanted before = applied;
-        OwnSockets.mark(Marks.OWN, address -> wanted.hostSources().stream()
-                .anyMatch(source -> source.contains(Subnet.of(address))));
+        OwnSockets.mark(
+                Marks.OWN, address -> wanted.hostSources().stream().anyMatch(source -> source.contains(address)));
         // A refused transaction changes nothing, so the former rules stay in force.
         table.run(Ruleset.of(wanted, listeners));
         applied = null;
@@ -153,11 +154,11 @@ final class KernelRules implements Kernel {
         return lines;
     }
 
-    private List<String> findCollisions(List<Subnet> pool) throws IOException {
+    private List<String> findCollisions(List<AddressRange> pool) throws IOException {
         List<String> found = new ArrayList<>();
-        for (Subnet part : pool) {
-            if (listeners.containsKey(part.family())) {
-                String routes = ip.run("", part.family().ipOption, "-oneline", "route", "show", "table", "all");
+        for (AddressRange part : pool) {
+            if (listeners.containsKey(IpFamily.of(part))) {
+                String routes = ip.run("", IpFamily.of(part).ipOption, "-oneline", "route", "show", "table", "all");
                 found.addAll(RoutingPlan.collisions(part, routes));
             }
         }

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.tproxy;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.ARRIVED;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.LOOPED;
 
+import io.zitipekko.transport.address.AddressRange;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -64,17 +65,17 @@ final class RoutingPlan {
         // The ports hide these routes from 'fib daddr type', and from ping.
         plan.add(rule(32_800, "iif lo dport 1-65534 lookup " + LAST_RESORT));
         // This machine must still reach its gateways, controllers, routers and name servers.
-        Set<Subnet> remote = new HashSet<>();
-        GATEWAY.matcher(routes).results().forEach(via -> remote.add(Subnet.parse(via.group(1))));
-        wanted.exempt().forEach(peer -> remote.add(Subnet.of(peer.getAddress())));
+        Set<AddressRange> remote = new HashSet<>();
+        GATEWAY.matcher(routes).results().forEach(via -> remote.add(AddressRange.parse(via.group(1))));
+        wanted.exempt().forEach(peer -> remote.add(AddressRange.of(peer.getAddress())));
         // The route makes this machine answer ARP. For a whole network it would cut off that network's real hosts.
         wanted.hostSources().stream()
-                .filter(source -> source.isSingle() && source.family() == family && !remote.contains(source))
+                .filter(source -> source.isSingle() && IpFamily.of(source) == family && !remote.contains(source))
                 .forEach(source -> plan.add(route(source.toString(), SOURCES)));
-        List<Subnet> networks = new ArrayList<>(wanted.pool());
+        List<AddressRange> networks = new ArrayList<>(wanted.pool());
         networks.addAll(wanted.hostSources());
         wanted.entries().forEach(entry -> networks.add(entry.network()));
-        for (Subnet network : Subnet.outermost(family, networks)) {
+        for (AddressRange network : family.outermost(networks)) {
             plan.add(route(network + " src " + family.loopback, LAST_RESORT));
         }
         return plan;
@@ -85,7 +86,7 @@ final class RoutingPlan {
      *
      * @param routes the output of {@code ip -oneline route show table all}
      */
-    static List<String> collisions(Subnet pool, String routes) {
+    static List<String> collisions(AddressRange pool, String routes) {
         return routes.lines()
                 .filter(line -> TABLES.stream().noneMatch(table -> line.contains(" table " + table + " ")))
                 // The interface that we make for systemd-resolved has the pool's first address.
@@ -102,14 +103,14 @@ final class RoutingPlan {
                 || TABLES.stream().anyMatch(table -> line.contains("lookup " + table));
     }
 
-    private static boolean collides(Subnet pool, String route) {
+    private static boolean collides(AddressRange pool, String route) {
         String destination = route.split(" ", 2)[0];
         if (!destination.matches("[0-9a-f]*[.:][0-9a-f.:/]*")) {
             return false;
         }
-        Subnet routed = Subnet.parse(destination);
+        AddressRange routed = AddressRange.parse(destination);
         // VPNs replace the default route by a few very wide ones.
-        return pool.contains(routed) || routed.prefix() >= 8 && routed.contains(pool);
+        return pool.contains(routed) || routed.prefixLength() >= 8 && routed.contains(pool);
     }
 
     private static String rule(int priority, String rule) {

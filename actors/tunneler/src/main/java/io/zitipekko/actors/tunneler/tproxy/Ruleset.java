@@ -10,6 +10,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.zitipekko.actors.tunneler.tproxy.TransparentListeners.Ports;
 import io.zitipekko.actors.tunneler.tproxy.Wanted.Entry;
+import io.zitipekko.transport.address.AddressRange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -36,7 +37,7 @@ final class Ruleset {
     private static final String NOT_REMOTE = "{ local, broadcast, multicast }";
 
     /** Networks of one prefix length are equal or disjoint, so the elements of a group's set never overlap. */
-    private record Group(IpFamily family, Wanted.Protocol protocol, int prefix, List<Subnet> sources) {}
+    private record Group(IpFamily family, Wanted.Protocol protocol, int prefix, List<AddressRange> sources) {}
 
     private final Wanted wanted;
     private final Map<IpFamily, Ports> listeners;
@@ -75,7 +76,7 @@ final class Ruleset {
             ruleWithSet(
                     "output",
                     "meta mark " + OWN + " ct direction original " + family.nft + " saddr",
-                    Subnet.outermost(family, wanted.hostSources()),
+                    family.outermost(wanted.hostSources()),
                     "ct mark set " + BORROWED);
         }
         rule("output", "meta mark " + OWN + " accept");
@@ -113,7 +114,7 @@ final class Ruleset {
         for (IpFamily family : listeners.keySet()) {
             List<String> exempt = wanted.exempt().stream()
                     .filter(address -> IpFamily.of(address.getAddress()) == family)
-                    .map(address -> Subnet.of(address.getAddress()) + " . " + address.getPort())
+                    .map(address -> AddressRange.of(address.getAddress()) + " . " + address.getPort())
                     .distinct()
                     .toList();
             ruleWithSet("wanted", family.nft + " daddr . th dport", exempt, "return");
@@ -122,23 +123,23 @@ final class Ruleset {
         // Only an entry for that very address takes traffic away from this machine's own servers.
         rule("wanted", "fib daddr type " + NOT_REMOTE + " return");
         for (IpFamily family : listeners.keySet()) {
-            ruleWithSet("wanted", family.nft + " daddr", Subnet.outermost(family, wanted.pool()), "goto take");
+            ruleWithSet("wanted", family.nft + " daddr", family.outermost(wanted.pool()), "goto take");
         }
         entries(false);
     }
 
     private void entries(boolean single) {
-        Map<Group, Map<Subnet, List<Entry>>> groups = new LinkedHashMap<>();
+        Map<Group, Map<AddressRange, List<Entry>>> groups = new LinkedHashMap<>();
         for (Entry entry : wanted.entries()) {
-            Subnet network = entry.network();
-            IpFamily family = network.family();
-            List<Subnet> sources = Subnet.outermost(family, entry.sources());
+            AddressRange network = entry.network();
+            IpFamily family = IpFamily.of(network);
+            List<AddressRange> sources = family.outermost(entry.sources());
             if (network.isSingle() == single
                     && listeners.containsKey(family)
                     && sources.isEmpty() == entry.sources().isEmpty()
                     && wanted.pool().stream().noneMatch(pool -> pool.contains(network))) {
                 groups.computeIfAbsent(
-                                new Group(family, entry.protocol(), network.prefix(), sources),
+                                new Group(family, entry.protocol(), network.prefixLength(), sources),
                                 group -> new LinkedHashMap<>())
                         .computeIfAbsent(network, same -> new ArrayList<>())
                         .add(entry);

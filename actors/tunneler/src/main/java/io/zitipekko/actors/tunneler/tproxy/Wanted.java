@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.tproxy;
 
+import io.zitipekko.transport.address.AddressRange;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
@@ -14,10 +15,10 @@ import java.util.Set;
  */
 public record Wanted(
         List<Entry> entries,
-        List<Subnet> pool,
+        List<AddressRange> pool,
         Set<InetSocketAddress> exempt,
         List<String> lanInterfaces,
-        List<Subnet> hostSources) {
+        List<AddressRange> hostSources) {
     public static final Wanted NOTHING = new Wanted(List.of(), List.of(), Set.of(), List.of(), List.of());
 
     public Wanted {
@@ -53,7 +54,8 @@ public record Wanted(
      *
      * @param sources only these senders are intercepted; empty for all
      */
-    public record Entry(Subnet network, Protocol protocol, int lowPort, int highPort, List<Subnet> sources) {
+    public record Entry(
+            AddressRange network, Protocol protocol, int lowPort, int highPort, List<AddressRange> sources) {
         public Entry {
             sources = List.copyOf(sources);
             if (lowPort < 0 || lowPort > highPort || highPort > 65_535) {

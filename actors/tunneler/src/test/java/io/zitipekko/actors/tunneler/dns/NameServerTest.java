@@ -313,5 +313,6 @@ class NameServerTest {
                 .containsExactly(
                         "udp://10.0.0.2:5353", "tcp://[fd00::2]:53", "udp://10.0.0.2:53", "udp://[fd00::2]:53");
         assertThatThrownBy(() -> Upstream.parse("udp://dns.example")).hasMessageContaining("an IP address");
+        assertThatThrownBy(() -> Upstream.parse("10.0.0.2:0")).hasMessageContaining("10.0.0.2:0");
     }
 }

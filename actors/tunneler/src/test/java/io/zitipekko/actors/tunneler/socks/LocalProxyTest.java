@@ -21,6 +21,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -217,6 +218,9 @@ final class LocalProxyTest {
                 .startsWith("HTTP/1.1 407");
         assertThat(answer(get + LOGIN + "Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n"))
                 .startsWith("HTTP/1.1 400");
+        for (String request : List.of("GET http://fd00::1/", "GET http://web.ziti:65536/", "CONNECT web.ziti")) {
+            assertThat(answer(request + " HTTP/1.1\r\n" + LOGIN + "\r\n")).startsWith("HTTP/1.1 400");
+        }
         assertThat(answer(get + LOGIN + "A: " + "a".repeat(1 << 20))).startsWith("HTTP/1.1 431");
         assertThat(answer("GET / HTTP/1.1\r\nHost: web.ziti\r\n" + LOGIN + "\r\n"))
                 .startsWith("HTTP/1.1 404");

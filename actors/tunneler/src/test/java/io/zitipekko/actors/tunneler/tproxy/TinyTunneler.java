@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.tunneler.tproxy.TransparentListeners.Sinks;
 import io.zitipekko.actors.tunneler.tproxy.Wanted.Entry;
 import io.zitipekko.actors.tunneler.tproxy.Wanted.Protocol;
+import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.dial.UdpSocket;
@@ -88,28 +89,28 @@ public final class TinyTunneler {
     /** Such as {@code pool NET; lan NAME; exempt IP PORT; from IP NET; TCP NET LOW HIGH SOURCE...}. */
     private Wanted parse(String line) {
         List<Entry> entries = new ArrayList<>();
-        List<Subnet> pool = new ArrayList<>();
+        List<AddressRange> pool = new ArrayList<>();
         Set<InetSocketAddress> exempt = new HashSet<>();
         List<String> lan = new ArrayList<>();
-        List<Subnet> sources = new ArrayList<>();
+        List<AddressRange> sources = new ArrayList<>();
         relayFrom = Optional.empty();
         for (String part : line.split("; ", -1)) {
             String[] words = part.split(" ", -1);
             switch (words[0]) {
-                case "pool" -> pool.add(Subnet.parse(words[1]));
+                case "pool" -> pool.add(AddressRange.parse(words[1]));
                 case "lan" -> lan.add(words[1]);
                 case "exempt" -> exempt.add(new InetSocketAddress(words[1], Integer.parseInt(words[2])));
                 case "from" -> {
                     relayFrom = Optional.of(new InetSocketAddress(words[1], 0));
-                    sources.add(Subnet.parse(words[2]));
+                    sources.add(AddressRange.parse(words[2]));
                 }
                 default ->
                     entries.add(new Entry(
-                            Subnet.parse(words[1]),
+                            AddressRange.parse(words[1]),
                             Protocol.valueOf(words[0]),
                             Integer.parseInt(words[2]),
                             Integer.parseInt(words[3]),
-                            Stream.of(words).skip(4).map(Subnet::parse).toList()));
+                            Stream.of(words).skip(4).map(AddressRange::parse).toList()));
             }
         }
         return new Wanted(entries, pool, exempt, lan, sources);
@@ -155,7 +156,7 @@ public final class TinyTunneler {
                 answer.getHeader().setFlag(Flags.RA);
                 answer.addRecord(query.getQuestion(), Section.QUESTION);
                 if (query.getQuestion().getType() == Type.A) {
-                    InetAddress address = Subnet.parse("100.64.0.9").address();
+                    InetAddress address = AddressRange.parse("100.64.0.9").address();
                     answer.addRecord(
                             new ARecord(query.getQuestion().getName(), DClass.IN, 60, address), Section.ANSWER);
                 }

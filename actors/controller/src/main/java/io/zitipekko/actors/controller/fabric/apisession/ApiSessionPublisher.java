@@ -27,6 +27,7 @@ import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.ServiceSessionClaims;
 import io.zitipekko.actors.token.ServiceSessionTokens;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -149,10 +150,9 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
             var advertise = listener.getAdvertise();
             if (!advertise.getHostname().isBlank() && advertise.getPort() > 0 && advertise.getPort() <= 65535) {
                 String host = advertise.getHostname();
-                String bracketed = host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host;
                 protocols.put(
                         advertise.getProtocol(),
-                        advertise.getProtocol() + "://" + bracketed + ":" + advertise.getPort());
+                        advertise.getProtocol() + "://" + new HostPort(host, advertise.getPort()));
                 hostname = hostname.isBlank() ? host : hostname;
             }
         }

@@ -1,7 +1,8 @@
 package io.zitipekko.actors.controller.login.external;
 
-import io.zitipekko.actors.controller.settings.AddressRange;
 import io.zitipekko.actors.controller.settings.KeyFetchSettings;
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.IpLiteral;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -50,9 +51,9 @@ final class KeyFetchGuard {
 
     /** IPv6 ranges whose addresses contain an IPv4 address, and the index of its first byte. */
     private static final List<Embedding> EMBEDDINGS = List.of(
-            new Embedding(AddressRange.of("::/96"), 12),
-            new Embedding(AddressRange.of("64:ff9b::/96"), 12),
-            new Embedding(AddressRange.of("2002::/16"), 2));
+            new Embedding(AddressRange.parse("::/96"), 12),
+            new Embedding(AddressRange.parse("64:ff9b::/96"), 12),
+            new Embedding(AddressRange.parse("2002::/16"), 2));
 
     private static final int IPV4_BYTES = 4;
     private static final String KEY = "edge.externalJwtSigners.jwksFetch.";
@@ -66,7 +67,7 @@ final class KeyFetchGuard {
     }
 
     private static List<AddressRange> ranges(String... texts) {
-        return Stream.of(texts).map(AddressRange::of).toList();
+        return Stream.of(texts).map(AddressRange::parse).toList();
     }
 
     /**
@@ -127,8 +128,7 @@ final class KeyFetchGuard {
     private boolean allowedByItself(InetAddress linkLocal) {
         return settings.allowedIps().stream()
                 .filter(allowed -> allowed.contains(linkLocal))
-                .anyMatch(allowed -> LINK_LOCAL.stream()
-                        .anyMatch(range -> range.contains(allowed.first()) && allowed.prefix() >= range.prefix()));
+                .anyMatch(allowed -> LINK_LOCAL.stream().anyMatch(range -> range.contains(allowed)));
     }
 
     private static boolean has(List<AddressRange> ranges, InetAddress address) {
@@ -162,12 +162,8 @@ final class KeyFetchGuard {
     }
 
     private static @Nullable InetAddress literal(String host) {
-        try {
-            return AddressRange.isAddress(host) ? AddressRange.of(host).first() : null;
-        } catch (IllegalArgumentException e) {
-            // Other texts of digits and dots are looked up as names, and checked when a connection is made.
-            return null;
-        }
+        // Other texts of digits and dots are looked up as names, and checked when a connection is made.
+        return IpLiteral.parse(IpLiteral.unpadded(host)).orElse(null);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.raft.artery;
 import io.zitipekko.actors.controller.cluster.KnownControllers;
 import io.zitipekko.actors.controller.raft.RaftSettings;
 import io.zitipekko.actors.model.entity.Controller;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.text.Cause;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -89,7 +90,9 @@ public final class ArteryPeers {
     /** {@code host:port} of this node's cluster port. */
     private static String ownAddress(ActorSystem<?> system) {
         Address address = system.address();
-        return address.getHost().orElse("127.0.0.1") + ":" + address.getPort().orElse(0);
+        return new HostPort(
+                        address.getHost().orElse("127.0.0.1"), address.getPort().orElse(0))
+                .toString();
     }
 
     private CompletionStage<byte[]> notStarted(RaftOperation operation, byte[] body) {
@@ -197,17 +200,14 @@ public final class ArteryPeers {
     }
 
     private static boolean isRefused(String address) {
-        int colon = address.lastIndexOf(':');
-        String host = address.substring(0, colon);
         try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))),
-                    LONGEST_CONNECT_MILLIS);
+            HostPort peer = HostPort.parse(address);
+            socket.connect(new InetSocketAddress(peer.host(), peer.port()), LONGEST_CONNECT_MILLIS);
             return false;
         } catch (ConnectException refused) {
             // A machine that is silent or out of reach has other exceptions. The message is in the system's language.
             return true;
-        } catch (IOException cutOff) {
+        } catch (IOException | IllegalArgumentException cutOff) {
             LOG.debug("{} is not responding: {}", address, cutOff.getMessage());
             return false;
         }

@@ -16,8 +16,8 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.sun.net.httpserver.HttpServer;
-import io.zitipekko.actors.controller.settings.AddressRange;
 import io.zitipekko.actors.controller.settings.KeyFetchSettings;
+import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.dial.NameResolver;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class IdentityProvider implements AutoCloseable {
             KeyFetchSettings.DEFAULT
                     .with()
                     .blockPrivateAddresses(true)
-                    .allowedIps(List.of(AddressRange.of("127.0.0.0/8")))
+                    .allowedIps(List.of(AddressRange.parse("127.0.0.0/8")))
                     .build(),
             host -> List.of(InetAddress.getLoopbackAddress()),
             SystemRoots::trust,

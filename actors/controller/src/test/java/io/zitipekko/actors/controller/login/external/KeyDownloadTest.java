@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.zitipekko.actors.controller.settings.AddressRange;
 import io.zitipekko.actors.controller.settings.KeyFetchSettings;
+import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.dial.NameResolver;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class KeyDownloadTest {
     /** On loopback as well, so that nothing else is reached if a check fails. */
     private static final String REFUSED = "127.0.0.9";
 
-    private static final KeyFetchSettings LIMITED = LOOPBACK.withDeniedIps(List.of(AddressRange.of(REFUSED)));
+    private static final KeyFetchSettings LIMITED = LOOPBACK.withDeniedIps(List.of(AddressRange.parse(REFUSED)));
 
     private final List<InetSocketAddress> connected = new CopyOnWriteArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();

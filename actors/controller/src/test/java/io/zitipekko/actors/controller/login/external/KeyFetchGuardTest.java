@@ -2,8 +2,8 @@ package io.zitipekko.actors.controller.login.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.controller.settings.AddressRange;
 import io.zitipekko.actors.controller.settings.KeyFetchSettings;
+import io.zitipekko.transport.address.AddressRange;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -17,12 +17,12 @@ final class KeyFetchGuardTest {
     private static final KeyFetchSettings LOOPBACK = IdentityProvider.LOOPBACK.settings();
 
     private static KeyFetchSettings allowing(String... ranges) {
-        return USUAL.withAllowedIps(Stream.of(ranges).map(AddressRange::of).toList());
+        return USUAL.withAllowedIps(Stream.of(ranges).map(AddressRange::parse).toList());
     }
 
     private static String refusalOf(KeyFetchSettings settings, String address) {
         try {
-            new KeyFetchGuard(settings).check(AddressRange.of(address).first());
+            new KeyFetchGuard(settings).check(AddressRange.parse(address).address());
             return "";
         } catch (KeyFetchGuard.RefusedAddressException e) {
             return String.valueOf(e.getMessage());
@@ -47,7 +47,7 @@ final class KeyFetchGuardTest {
         KeyFetchSettings blocking = USUAL.withBlockPrivateAddresses(true);
         assertThat(refusalOf(blocking, address)).contains("it is private");
         assertThat(refusalOf(
-                        blocking.withAllowedIps(List.of(AddressRange.of("0.0.0.0/0"), AddressRange.of("::/0"))),
+                        blocking.withAllowedIps(List.of(AddressRange.parse("0.0.0.0/0"), AddressRange.parse("::/0"))),
                         address))
                 .isEmpty();
     }
@@ -93,7 +93,7 @@ final class KeyFetchGuardTest {
     @Test
     void deniedAddressesAndNamesAreRefusedAndOthersWhereSomeAreNamed() {
         KeyFetchGuard guard = new KeyFetchGuard(LOOPBACK.with()
-                .deniedIps(List.of(AddressRange.of("127.0.0.9")))
+                .deniedIps(List.of(AddressRange.parse("127.0.0.9")))
                 .deniedHostnames(List.of("bad.example.com"))
                 .allowedHostnames(List.of("*.example.com", "127.0.0.8", "127.0.0.9"))
                 .build());
