@@ -5,9 +5,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Cancellable;
@@ -46,10 +44,9 @@ public final class AcceptedSocket {
                 .mapMaterializedValue(life -> NotUsed.notUsed());
     }
 
-    /** The same, but a peer that does not take the last bytes in time is reset. The value completes when the socket is closed. */
-    public Flow<ByteString, ByteString, CompletionStage<Done>> flow(Duration lastBytesTimeout) {
-        return Flow.fromGraph(new SocketStage(this::take, Optional.of(lastBytesTimeout)))
-                .mapMaterializedValue(SocketStage.Lifecycle::closed);
+    /** The same, but a peer that does not take the last bytes in time is reset. */
+    public Flow<ByteString, ByteString, SocketStage.Lifecycle> flow(Duration lastBytesTimeout) {
+        return Flow.fromGraph(new SocketStage(this::take, Optional.of(lastBytesTimeout)));
     }
 
     /** Refuses the connection. Does nothing once a stream has it. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.japi.Pair;
@@ -46,8 +47,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SocketStage
         extends AbstractGraphStageWithMaterializedValue<FlowShape<ByteString, ByteString>, SocketStage.Lifecycle> {
-    /** @param closed completes in every case */
-    public record Lifecycle(CompletionStage<TcpSocket> connected, CompletionStage<Done> closed) {}
+    /**
+     * @param closed completes in every case
+     * @param reset fails the stage from any thread, also while it waits for the peer to take the last bytes
+     */
+    public record Lifecycle(
+            CompletionStage<TcpSocket> connected, CompletionStage<Done> closed, Consumer<Throwable> reset) {}
 
     /** Whom the stage waits for at the end. */
     private enum Timer {
@@ -81,12 +86,13 @@ public final class SocketStage
     @Override
     public Pair<GraphStageLogic, Lifecycle> createLogicAndMaterializedValuePair(Attributes attributes) {
         Logic logic = new Logic();
-        return Pair.create(logic, new Lifecycle(logic.connected, logic.closed));
+        return Pair.create(logic, new Lifecycle(logic.connected, logic.closed, logic.reset::invoke));
     }
 
     private final class Logic extends TimerGraphStageLogic {
         final CompletableFuture<TcpSocket> connected = new CompletableFuture<>();
         final CompletableFuture<Done> closed = new CompletableFuture<>();
+        final AsyncCallback<Throwable> reset = createAsyncCallback(this::abort);
         private final AsyncCallback<Integer> ready = createAsyncCallback(this::onReady);
 
         private @Nullable CompletableFuture<TcpSocket> opened;

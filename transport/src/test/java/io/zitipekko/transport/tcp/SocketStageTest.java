@@ -78,7 +78,7 @@ class SocketStageTest {
 
     /** Completes when the socket is closed. */
     private CompletionStage<Done> send(Source<ByteString, ?> bytes, Duration lastBytesTimeout) {
-        return bytes.viaMat(accepted.flow(lastBytesTimeout), Keep.right())
+        return bytes.viaMat(accepted.flow(lastBytesTimeout), (left, socket) -> socket.closed())
                 .to(Sink.cancelled())
                 .run(SYSTEM);
     }
@@ -175,7 +175,7 @@ class SocketStageTest {
         client.close();
 
         CompletionStage<Done> closed = Source.repeat(HUGE)
-                .viaMat(accepted.flow(Duration.ofMillis(50)), Keep.right())
+                .viaMat(accepted.flow(Duration.ofMillis(50)), (left, socket) -> socket.closed())
                 .to(Sink.never())
                 .run(SYSTEM);
 

@@ -504,10 +504,10 @@ class TlsConnectionTest {
         await(exchange.first());
         await().untilAsserted(() -> assertThat(peers).isNotEmpty());
 
-        await(listener.close());
+        int openAtTheClose = await(listener.close().thenApply(closed -> listener.openConnections()));
 
+        assertThat(openAtTheClose).isZero();
         assertThatThrownBy(() -> await(exchange.second())).isInstanceOf(TlsException.class);
-        assertThat(listener.openConnections()).isZero();
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.zitipekko.transport.identity.ServerChain;
 import io.zitipekko.transport.refusal.RefusalLog;
 import io.zitipekko.transport.refusal.RefusalSink;
 import io.zitipekko.transport.tcp.AcceptedSocket;
+import io.zitipekko.transport.tcp.SocketStage;
 import io.zitipekko.transport.tcp.TcpListener;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.ServerChainChoice;
@@ -23,7 +24,7 @@ import io.zitipekko.transport.tls.stage.TlsStage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,8 +34,6 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.KillSwitches;
-import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -62,8 +61,10 @@ public final class SharedTlsListener {
     private final ConnectionQuota quota;
     private final RefusalSink refusals;
     private final TcpListener socket;
-    private final SharedKillSwitch connections = KillSwitches.shared("tls-listener");
-    private final Set<Accepted> open = ConcurrentHashMap.newKeySet();
+    /** The sockets of the counted connections, each with the stage that completes when it no longer counts. */
+    private final Map<SocketStage.Lifecycle, CompletableFuture<Void>> open = new ConcurrentHashMap<>();
+
+    private boolean closing;
 
     private SharedTlsListener(
             ClassicActorSystemProvider system,
@@ -126,7 +127,12 @@ public final class SharedTlsListener {
         }
     }
 
-    private void accept(AcceptedSocket connection) {
+    /** Synchronized with {@link #resetAll}, so that it misses no connection that was accepted just before the close. */
+    private synchronized void accept(AcceptedSocket connection) {
+        if (closing) {
+            connection.close();
+            return;
+        }
         InetSocketAddress remote = connection.remoteAddress();
         if (!quota.tryEnter(remote.getAddress())) {
             refusals.refused(remote, "connection", "too many connections or unfinished handshakes");
@@ -134,9 +140,8 @@ public final class SharedTlsListener {
             return;
         }
         Accepted accepted = new Accepted(remote, connection.localAddress());
-        Pair<CompletionStage<Done>, TlsLifecycle> run = connection
+        Pair<SocketStage.Lifecycle, TlsLifecycle> run = connection
                 .flow(limits.lastBytesTimeout())
-                .via(connections.flow())
                 .joinMat(
                         TlsStage.server(accepted, limits.handshakeTimeout(), limits.lastBytesTimeout())
                                 .reversed()
@@ -145,7 +150,12 @@ public final class SharedTlsListener {
                 .withAttributes(ON_EVENT_LOOP)
                 .run(system);
         // The connection counts until the peer has taken the last bytes, because they are in memory until then.
-        run.first().runAfterBoth(run.second().terminated(), () -> quota.connectionEnded(remote.getAddress()));
+        CompletableFuture<Void> ended = run.first()
+                .closed()
+                .runAfterBoth(run.second().terminated(), () -> quota.connectionEnded(remote.getAddress()))
+                .toCompletableFuture();
+        open.put(run.first(), ended);
+        var unused = ended.thenRun(() -> open.remove(run.first()));
         accepted.follow(run.second());
     }
 
@@ -161,12 +171,14 @@ public final class SharedTlsListener {
 
     /** Stops accepting and resets every connection. Completes when all have ended. May be called again. */
     public CompletionStage<Done> close() {
-        return socket.close().thenCompose(unbound -> {
-            connections.abort(new TlsException("listener was closed"));
-            return CompletableFuture.allOf(
-                            open.stream().map(accepted -> accepted.ended).toArray(CompletableFuture<?>[]::new))
-                    .thenApply(all -> Done.getInstance());
-        });
+        return socket.close().thenCompose(unbound -> resetAll()).thenApply(all -> Done.getInstance());
+    }
+
+    private synchronized CompletionStage<Void> resetAll() {
+        closing = true;
+        TlsException reason = new TlsException("listener was closed");
+        open.keySet().forEach(connection -> connection.reset().accept(reason));
+        return CompletableFuture.allOf(open.values().toArray(CompletableFuture<?>[]::new));
     }
 
     /** One accepted connection with the protocol that its ClientHello selected. */
@@ -175,7 +187,6 @@ public final class SharedTlsListener {
         private final InetSocketAddress local;
         private final CompletableFuture<Flow<ByteString, ByteString, org.apache.pekko.NotUsed>> handler =
                 new CompletableFuture<>();
-        private final CompletableFuture<Done> ended = new CompletableFuture<>();
         /** Set before the handshake and read after it, both on the connection's stream. */
         private ProtocolChoice.@Nullable Chosen chosen;
 
@@ -199,7 +210,6 @@ public final class SharedTlsListener {
         }
 
         void follow(TlsLifecycle lifecycle) {
-            open.add(this);
             lifecycle.handshake().whenComplete((handshake, failure) -> {
                 quota.handshakeEnded(remote.getAddress());
                 if (failure == null) {
@@ -210,10 +220,6 @@ public final class SharedTlsListener {
                     }
                     handler.completeExceptionally(failure);
                 }
-            });
-            lifecycle.terminated().thenRun(() -> {
-                open.remove(this);
-                ended.complete(Done.getInstance());
             });
         }
 
