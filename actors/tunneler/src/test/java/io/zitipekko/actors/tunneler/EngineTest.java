@@ -325,7 +325,9 @@ final class EngineTest {
             server.bind("s" + i, HOST.formatted(""));
         }
 
-        await().atMost(Duration.ofSeconds(60)).until(() -> engine.hosted().size() == 2_000);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> engine.hosted().size() == 2_000
+                        && engine.dials().table().services().size() == 2_000);
         assertThat(connect("s1999.test").ask("1")).isEqualTo("1");
         assertThat(tables.get()).isBetween(2, 200);
     }
