@@ -116,6 +116,7 @@ public final class NameListener {
             var unused = client.flow(IDLE)
                     .join(connection(server).via(stop.flow()))
                     .run(system)
+                    .closed()
                     .thenRun(connections::release);
         } else {
             client.close();
