@@ -32,7 +32,7 @@ final class DialingHandshake implements HelloHandshake {
         @Nullable
         UnderlayGroup attach(Underlay underlay, Message result, TlsPeer peer);
 
-        /** The underlay failed. May be called more than once, and after {@link #attach}. */
+        /** The underlay failed. May be called after {@link #attach}. */
         void failed(Throwable cause);
     }
 
@@ -40,6 +40,8 @@ final class DialingHandshake implements HelloHandshake {
     private final String type;
     private final CompletionStage<TlsPeer> peer;
     private final Target target;
+    /** Only the underlay's stage uses it. */
+    private boolean hasFailed;
 
     /**
      * @param hello with all its headers
@@ -92,6 +94,11 @@ final class DialingHandshake implements HelloHandshake {
 
     @Override
     public void failed(Throwable cause) {
+        // The end of the stream follows each cause, and would overtake it while both wait below.
+        if (hasFailed) {
+            return;
+        }
+        hasFailed = true;
         // The reason why TCP or TLS failed tells more than the end of the stream. Both arrive at about the same time,
         // so wait briefly for the former.
         CompletionStage<TlsPeer> transport = peer.toCompletableFuture().copy().orTimeout(1, TimeUnit.SECONDS);
