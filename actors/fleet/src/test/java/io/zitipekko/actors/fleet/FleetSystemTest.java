@@ -53,14 +53,20 @@ class FleetSystemTest {
     @Test
     void aSystemThatDoesNotEndIsGivenUpAndLeavesItsPort() {
         CompletableFuture<Void> release = new CompletableFuture<>();
+        CompletableFuture<Void> started = new CompletableFuture<>();
         ActorSystem<Void> system = start(
-                Behaviors.receive(Void.class)
-                        .onSignal(PostStop.class, stop -> {
-                            release.join();
-                            return Behaviors.same();
-                        })
-                        .build(),
+                Behaviors.setup(context -> {
+                    started.complete(null);
+                    return Behaviors.receive(Void.class)
+                            .onSignal(PostStop.class, stop -> {
+                                release.join();
+                                return Behaviors.same();
+                            })
+                            .build();
+                }),
                 "127.0.0.1");
+        // A guardian that has not started yet gets no PostStop.
+        assertThat(started).succeedsWithin(Duration.ofMinutes(1));
         int port = port(system);
         CompletionStage<Done> ended = FleetSystem.whenEnded(system);
         try {
