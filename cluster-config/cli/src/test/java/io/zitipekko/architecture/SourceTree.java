@@ -33,6 +33,14 @@ final class SourceTree {
         }
     }
 
+    /** The pages for users: the README, and the docs without the internals. */
+    static List<Path> manual() throws IOException {
+        return pages().stream()
+                .filter(page -> page.equals(ROOT.resolve("README.md")) || page.startsWith(ROOT.resolve("docs")))
+                .filter(page -> !page.startsWith(ROOT.resolve("docs/internals")))
+                .toList();
+    }
+
     /** A page with its code blocks blanked. Line numbers stay. */
     static String prose(String markdown) {
         return CODE_BLOCK.matcher(markdown).replaceAll(block -> block.group().replaceAll("[^\\n]", ""));

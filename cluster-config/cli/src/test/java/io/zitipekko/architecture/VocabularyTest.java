@@ -96,11 +96,8 @@ final class VocabularyTest {
         int flags = query.matches("[A-Z]+") ? 0 : Pattern.CASE_INSENSITIVE;
         Pattern term = Pattern.compile("\\b" + query + "[sd]?\\b", flags);
         List<Hit> hits = new ArrayList<>();
-        for (Path page : SourceTree.pages()) {
-            if (page.equals(ROOT.resolve("README.md"))
-                    || (page.startsWith(ROOT.resolve("docs")) && !page.startsWith(ROOT.resolve("docs/internals")))) {
-                hits.add(Hit.of(page, term));
-            }
+        for (Path page : SourceTree.manual()) {
+            hits.add(Hit.of(page, term));
         }
         hits.sort(Hit.RANK.reversed());
 
