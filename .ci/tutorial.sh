@@ -1,8 +1,29 @@
 #!/usr/bin/env bash
-# Runs every command of docs/tutorial.md as it is printed there, and checks what curl gets.
-# PORT_BASE=N uses N and the three ports behind it, for machines where the printed ones are taken.
+# Runs the commands of the tutorial and of the setup by hand as they are printed, and checks what curl gets.
+# The two run side by side, each in a network namespace of its own. Needs root or user namespaces.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+
+if [ "${1:-}" != inside ]; then
+  # A build may need the network.
+  "$root/ziti-pekko" --version
+  unshare=(unshare --net)
+  [ "$(id -u)" = 0 ] || unshare+=(--map-current-user --keep-caps)
+  follow() { # PAGE FIRST-HEADING-TO-SKIP
+    # Without capabilities even root gets the tutorial's proxy, and 'up' cannot touch the machine's resolver.
+    PATH=$PATH:/usr/sbin:/sbin "${unshare[@]}" sh -ec 'ip link set lo up; exec setpriv --bounding-set=-all --inh-caps=-all "$@"' - \
+      "$root/.ci/tutorial.sh" inside "$root/docs/$1" "$2" 2>&1 | sed -u "s|^|${1##*/}: |"
+  }
+  follow tutorial.md 'Next steps' &
+  tutorial=$!
+  code=0
+  follow guides/manual-setup.md 'Run the nodes under systemd' || code=$?
+  wait "$tutorial" || code=$?
+  [ "$code" != 0 ] || echo "the tutorial and the setup by hand work"
+  exit "$code"
+fi
+
+page=$2 end=$3
 work=$(mktemp -d "${TMPDIR:-/tmp}/ziti-pekko-tutorial.XXXXXX")
 started=()
 finish() {
@@ -14,44 +35,46 @@ finish() {
   exit "$code"
 }
 trap finish EXIT
-export ZITI_CONFIG_DIR=$work/login PYTHONUNBUFFERED=1
-ln -s "$root/ziti-pekko" "$work/ziti-pekko"
+fail() { echo "$1"; exit 1; }
+unset {http,https,all,no}_proxy {HTTPS,ALL,NO}_PROXY
+export PATH=$root:$PATH ZITI_CONFIG_DIR=$work/login PYTHONUNBUFFERED=1 ZITI_PEKKO_NO_BUILD=1 ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1
 cd "$work"
 
 # The lines of the shell blocks; a line that ends in '\' goes on in the next one.
 commands() {
-  awk '/^```/{block = $0 == "```sh"; next} block && NF' "$root/docs/tutorial.md" \
-    | sed -e ':a' -e '/\\$/{N;s/\\\n *//;ba' -e '}' \
-    | if [ -z "${PORT_BASE:-}" ]; then cat; else sed -E \
-      "s/([: ])1280\\b/\\1$PORT_BASE/g; s/([: ])3022\\b/\\1$((PORT_BASE + 1))/g; s/([: ])8000\\b/\\1$((PORT_BASE + 2))/g; s/([: ])8080\\b/\\1$((PORT_BASE + 3))/g"; fi
+  awk -v end="## $end" '$0 == end {exit} /^```/{block = $0 == "```sh"; next} block && NF' "$page" \
+    | sed -e ':a' -e '/\\$/{N;s/\\\n *//;ba' -e '}'
 }
 
-# Commands that stay until they are stopped are marked so for the reader; each says when it is ready.
-ready='is ready|listens at|is listening|is hosted|is offered|Serving HTTP'
-count=0
-answer=
+# Each command that keeps running says when it is ready. 'server' logs the lines of its nodes before that.
+await_ready() { # COMMAND LOG
+  local ready='is ready|listens at|is listening|is hosted|is offered|Connected as|Serving HTTP' deadline=$((SECONDS + 120))
+  [[ $1 != 'ziti-pekko server '* ]] || ready='The server is running'
+  until grep -qsE "$ready" "$2"; do
+    kill -0 "${started[-1]}" 2>/dev/null || fail "this command has exited"
+    [ $SECONDS -lt $deadline ] || fail "this command was not ready in time"
+    sleep 0.1
+  done
+}
+
+count=0 output=
 while IFS= read -r line; do
   count=$((count + 1))
   printf '$ %s\n' "$line"
   case $line in
-    *'# keeps running'*)
+    *'# keeps running')
       # exec: a signal reaches the command itself, not a shell that waits for it.
-      eval "exec ${line%%#*}" </dev/null >"$work/log.$count" 2>&1 &
+      eval "exec $line" </dev/null >"log.$count" 2>&1 &
       started+=("$!")
-      for _ in $(seq 1 "${PATIENCE:-120}"); do
-        ! grep -qE "$ready" "$work/log.$count" || continue 2
-        kill -0 "${started[-1]}" 2>/dev/null || break
-        sleep 1
-      done
-      echo "this command was not ready in time"
-      exit 1 ;;
-    curl*)
-      page=${line##* }
-      answer=$(eval "$line" </dev/null)
-      printf '%s\n' "$answer" ;;
-    *) eval "$line" </dev/null ;;
+      await_ready "$line" "log.$count" ;;
+    *'# fails')
+      ! output=$(eval "$line" </dev/null) || fail "this command should have failed"
+      printf '%s\n' "$output"
+      [[ $line != *' explain '* ]] || grep -q 'FAILED.*127\.0\.0\.1:8000' <<<"$output" || fail "explain did not find the fault" ;;
+    *)
+      output=$(eval "$line" </dev/null)
+      [ -z "$output" ] || printf '%s\n' "$output" ;;
   esac
 done < <(commands)
-[ "$count" -gt 10 ] && [ "$answer" = 'hello from my own server' ] || { echo "curl did not get the page (after $count commands)"; exit 1; }
-! curl -sf -o /dev/null "${page%/*}/pki/root-ca/keys/root-ca.key" || { echo "the web server shows the keys of the network"; exit 1; }
-echo "the tutorial works"
+[ "$output" = 'hello from my own server' ] || fail "curl did not get the page (after $count commands)"
+! curl -s http://127.0.0.1:8000/ | grep -qE 'pki|server|alice' || fail "the web server shows the keys of the network"

@@ -18,7 +18,7 @@ changed. Values that 'helm upgrade --reuse-values' took from an earlier chart la
 {{- if and $now (not (contains "6262" (toJson (dig "spec" "template" "" $now)))) }}
 {{- fail "the controller has no cluster port yet: upgrade it with controller.replicas=1 first" }}
 {{- end }}
-{{- fail (printf "the controller's StatefulSet has podManagementPolicy OrderedReady, which cannot start an HA cluster: follow the steps for an earlier chart in docs/guides/kubernetes-and-docker.md, which share its signing CA and then delete the StatefulSet %s-controller, but not its pod. Then rerun this command with controller.podManagementPolicy=Parallel" $name) }}
+{{- fail (printf "the controller's StatefulSet has podManagementPolicy OrderedReady, which cannot start an HA cluster: follow the steps for an earlier chart in CHANGELOG.md, which share its signing CA and then delete the StatefulSet %s-controller, but not its pod. Then rerun this command with controller.podManagementPolicy=Parallel" $name) }}
 {{- end }}
 {{- include "refuseWhileDegraded" (dict "root" . "set" $now) }}
 {{- $addresses := include "addresses" . | splitList "," }}
