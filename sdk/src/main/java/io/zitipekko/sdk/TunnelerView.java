@@ -5,9 +5,12 @@ import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.IncomingConnection;
 import io.zitipekko.sdk.host.LiveBinding;
 import io.zitipekko.sdk.watch.IdentityDetail;
+import io.zitipekko.sdk.watch.Reachability;
 import io.zitipekko.sdk.watch.Watches;
 import io.zitipekko.transport.address.TransportAddress;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
@@ -18,11 +21,13 @@ public final class TunnelerView {
     private final ZitiContext context;
     private final Watches watches;
     private final Peers peers;
+    private final Reachability reachability;
 
-    TunnelerView(ZitiContext context, Watches watches, Peers peers) {
+    TunnelerView(ZitiContext context, Watches watches, Peers peers, Reachability reachability) {
         this.context = context;
         this.watches = watches;
         this.peers = peers;
+        this.reachability = reachability;
     }
 
     public static TunnelerView of(ZitiContext context) {
@@ -52,5 +57,10 @@ public final class TunnelerView {
      */
     public Runnable onPeers(Consumer<Set<TransportAddress>> listener) {
         return peers.listen(listener);
+    }
+
+    /** See {@link Reachability#problem}. */
+    public CompletionStage<Optional<String>> problem() {
+        return reachability.problem();
     }
 }

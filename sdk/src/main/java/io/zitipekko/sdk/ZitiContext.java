@@ -27,6 +27,8 @@ import io.zitipekko.sdk.session.RenewedCertificates;
 import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.SessionListener;
 import io.zitipekko.sdk.session.SessionRefresher;
+import io.zitipekko.sdk.watch.ControllerDiscovery;
+import io.zitipekko.sdk.watch.Reachability;
 import io.zitipekko.sdk.watch.ServiceChanges;
 import io.zitipekko.sdk.watch.Watches;
 import io.zitipekko.transport.identity.Identity;
@@ -86,7 +88,7 @@ public final class ZitiContext {
     private final HostingEnd dialers;
     private final Watches watches;
     private final ControllerClient client;
-    private final Consumer<List<URI>> controllers;
+    private final ControllerDiscovery discovery;
     private final Set<ServiceBinding> hosted = ConcurrentHashMap.newKeySet();
     private volatile @Nullable IdentityRenewal renewal;
 
@@ -100,13 +102,14 @@ public final class ZitiContext {
             Consumer<List<URI>> controllers) {
         this.system = system;
         this.options = options;
-        this.controllers = controllers;
         this.channels = new EdgeChannels(system, options);
         this.client = new ControllerClient(
                 file.controllers(),
                 tls,
                 options.httpTimeout(),
                 new SecondTokens(options.login().tokens(), options.clock()));
+        this.discovery = new ControllerDiscovery(system, client, channels, controllers);
+        channels.onControllers(discovery::named);
         TimedCodes codes = new TimedCodes(options.login().codes(), options.clock());
         this.keeper = new SessionRefresher(
                 system,
@@ -131,23 +134,13 @@ public final class ZitiContext {
         public void onNewSession(ApiSession session) {
             catalog.forgetAll();
             channels.retireOthersThan(session);
-            discover(session);
+            discovery.use(session);
         }
 
         @Override
         public void onNewToken(ApiSession session) {
             channels.use(session);
-            // The network may have other controllers than at the log-in.
-            discover(session);
-        }
-
-        private void discover(ApiSession session) {
-            client.presentControllers(session.token()).thenAcceptAsync(present -> {
-                channels.peers().controllers(client.controllers());
-                if (!present.isEmpty()) {
-                    controllers.accept(present);
-                }
-            });
+            discovery.use(session);
         }
 
         @Override
@@ -491,7 +484,8 @@ public final class ZitiContext {
     }
 
     TunnelerView tunnelerView() {
-        return new TunnelerView(this, watches, channels.peers());
+        return new TunnelerView(
+                this, watches, channels.peers(), new Reachability(keeper, catalog, channels, options.probeTimeout()));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.zitipekko.sdk;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public class ZitiException extends RuntimeException {
     private final Kind kind;
     private final transient @Nullable EdgeErrorCode code;
     private final transient RetryHint hint;
+    private transient @Nullable String reason;
 
     public ZitiException(String message) {
         this(Kind.OTHER, message);
@@ -65,6 +67,24 @@ public class ZitiException extends RuntimeException {
     public static ZitiException refused(String message, @Nullable EdgeErrorCode code, RetryHint hint) {
         String withCode = code == null ? message : message + " (code " + code.code() + ", " + code + ")";
         return new ZitiException(kind(message, code), withCode, code, hint, null);
+    }
+
+    /**
+     * Like {@link #refused(String, EdgeErrorCode, RetryHint)}, and keeps the reason for {@link #reasonOf}.
+     *
+     * @param request what was refused, such as {@code dial of service 'echo' through router 'er1'}
+     */
+    public static ZitiException refused(String request, String reason, @Nullable EdgeErrorCode code, RetryHint hint) {
+        ZitiException refusal = refused(request + " refused: " + reason, code, hint);
+        refusal.reason = reason;
+        return refusal;
+    }
+
+    /** A router's reason without the request and the code. For any other failure, its explanation. */
+    public static String reasonOf(Throwable failure) {
+        return unwrapped(failure) instanceof ZitiException refusal && refusal.reason != null
+                ? refusal.reason
+                : Explanation.of(failure);
     }
 
     private static Kind kind(String message, @Nullable EdgeErrorCode code) {

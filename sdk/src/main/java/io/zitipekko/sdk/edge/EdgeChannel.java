@@ -20,6 +20,7 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +43,7 @@ public final class EdgeChannel implements ChannelHandler {
     private static final Logger LOG = LoggerFactory.getLogger(EdgeChannel.class);
     private static final int LAST_OWN_ID = 0x7ffffffd;
     private static final int BINDS_AT_ONCE = 64;
+    private static final int LONGEST_IDS = 8 << 10;
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
     /** The Protobuf message with the index -1. */
     private static final ByteString FROM_THE_START = ByteString.fromInts(8, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1);
@@ -61,7 +63,13 @@ public final class EdgeChannel implements ChannelHandler {
     private volatile boolean closed;
     private volatile @Nullable Consumer<Message> subscriber;
 
-    EdgeChannel(String router, String session, Channel channel, CircuitTimer timer) {
+    private final Consumer<Set<String>> onControllers;
+    private volatile boolean namesControllers;
+
+    /** @param onControllers gets the ids of the cluster's controllers, as the router tells them */
+    EdgeChannel(
+            String router, String session, Channel channel, CircuitTimer timer, Consumer<Set<String>> onControllers) {
+        this.onControllers = onControllers;
         this.router = router;
         this.session = session;
         this.channel = channel;
@@ -118,6 +126,11 @@ public final class EdgeChannel implements ChannelHandler {
     /** Whether the router accepts binds without a service session when access tokens are used. */
     public boolean bindsWithoutSession() {
         return channel.handshake().headers().bool(EdgeHeader.BINDS_WITHOUT_SESSION);
+    }
+
+    /** Whether the router tells when the cluster's controllers change. */
+    boolean namesControllers() {
+        return namesControllers;
     }
 
     /** Whether the router offers service subscriptions. */
@@ -231,8 +244,10 @@ public final class EdgeChannel implements ChannelHandler {
      * Sends a latency probe (protocol/02 section 4.5). Closes the channel when no answer comes in time and no other
      * message came either, because an answer may wait behind much data. When readers have stopped the channel, it
      * cannot judge the router and stays open.
+     *
+     * @return whether the router is there
      */
-    void probe(Duration timeout) {
+    public CompletionStage<Boolean> probe(Duration timeout) {
         long sent = System.nanoTime();
         lastProbe = sent;
         byte[] stamp = ByteBuffer.allocate(8)
@@ -243,13 +258,15 @@ public final class EdgeChannel implements ChannelHandler {
                 ContentTypes.LATENCY,
                 Headers.builder().bytes(EdgeHeader.UUID, stamp).build(),
                 ByteString.emptyByteString());
-        channel.request(Lane.HIGH, probe, timeout).whenComplete((answer, failure) -> {
+        return channel.request(Lane.HIGH, probe, timeout).handle((answer, failure) -> {
             if (failure == null) {
                 long sample = Math.max(1, System.nanoTime() - sent);
                 latencyNanos = latencyNanos == Long.MAX_VALUE ? sample : latencyNanos + (sample - latencyNanos) / 4;
             } else if (lastHeard - sent < 0 && !channel.isPaused()) {
                 channel.close("router '" + router + "' did not answer a latency probe within " + timeout);
+                return false;
             }
+            return !isClosed();
         });
     }
 
@@ -338,6 +355,11 @@ public final class EdgeChannel implements ChannelHandler {
                 if (told != null) {
                     told.accept(message);
                 }
+            }
+            case EdgeContentType.CONTROLLERS -> {
+                namesControllers = true;
+                onControllers.accept(Set.copyOf(
+                        message.body().take(LONGEST_IDS).utf8String().lines().toList()));
             }
             case EdgeContentType.DIAL -> {
                 if (sink == null) {

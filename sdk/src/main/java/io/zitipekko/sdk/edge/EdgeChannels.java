@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Cancellable;
@@ -75,6 +77,7 @@ public final class EdgeChannels {
     private final ConcurrentHashMap<Key, Long> waitedFor = new ConcurrentHashMap<>();
 
     private volatile boolean closed;
+    private volatile Consumer<Set<String>> onControllers = ids -> {};
 
     public EdgeChannels(ActorSystem system, ZitiOptions options) {
         this.system = system;
@@ -92,6 +95,18 @@ public final class EdgeChannels {
 
     public Peers peers() {
         return peers;
+    }
+
+    /** @param listener gets the ids of the cluster's controllers from each router that tells them; must not block */
+    public void onControllers(Consumer<Set<String>> listener) {
+        onControllers = listener;
+    }
+
+    /** Whether a connected router would tell of a change. */
+    public boolean hearsOfControllers() {
+        return channels.values().stream()
+                .map(EdgeChannels::connected)
+                .anyMatch(channel -> channel != null && channel.namesControllers());
     }
 
     private void probeAll() {
@@ -281,6 +296,7 @@ public final class EdgeChannels {
                 session.identityId(),
                 Headers.builder()
                         .string(EdgeHeader.SESSION_TOKEN, session.token())
+                        .bool(EdgeHeader.WANTS_CONTROLLERS, true)
                         .build(),
                 new ChannelOptions(
                         options.connectTimeout(),
@@ -294,7 +310,10 @@ public final class EdgeChannels {
         peers.connecting(dial.address());
         EdgeChannel[] made = new EdgeChannel[1];
         ChannelDialer.dial(
-                        system, dial, channel -> made[0] = new EdgeChannel(router.name(), session.id(), channel, timer))
+                        system,
+                        dial,
+                        channel -> made[0] = new EdgeChannel(
+                                router.name(), session.id(), channel, timer, ids -> onControllers.accept(ids)))
                 .whenComplete((channel, failure) -> {
                     if (failure != null) {
                         channels.remove(key, fresh);

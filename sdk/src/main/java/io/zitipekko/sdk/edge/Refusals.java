@@ -8,6 +8,7 @@ import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.text.RefusalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,11 +34,9 @@ public final class Refusals {
         EdgeErrorCode code = code(closed, structured.orElse(null));
         RetryHint hint =
                 RetryHint.of(structured.map(s -> s.path("retryHint").asInt(0)).orElse(0));
+        String reason = text.isEmpty() ? "no reason given" : RefusalText.reason(text);
         return ZitiException.refused(
-                what + " refused: " + (text.isEmpty() ? "no reason given" : text)
-                        + structured.map(Refusals::checks).orElse(""),
-                code,
-                hint);
+                what, reason + structured.map(Refusals::checks).orElse(""), code, hint);
     }
 
     /** The ids of the posture checks that the device fails, as far as the router names them. */

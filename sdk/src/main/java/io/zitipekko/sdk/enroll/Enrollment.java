@@ -273,7 +273,7 @@ public final class Enrollment {
             throw new ZitiException("enrollment token with method '" + token.method() + "' (expected: '"
                     + String.join("' or '", methods) + "')");
         }
-        return token;
+        return PinnedRoots.atReachableController(token);
     }
 
     /** A context that trusts only the controller that signed the token, or those under the root CAs that it names. */

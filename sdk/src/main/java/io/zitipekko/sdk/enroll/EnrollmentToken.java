@@ -8,6 +8,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.transport.address.ControllerUrl;
+import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.text.PastedToken;
 import java.net.URI;
@@ -19,8 +20,10 @@ import java.text.ParseException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An enrollment token (protocol/05 section 7.1). Do not trust its claims before {@link #verify}.
@@ -32,6 +35,7 @@ import java.util.Set;
  * @param roots the root CAs of the network; none in tokens of OpenZiti and of standalone controllers
  */
 record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method, String secret, RootPins roots) {
+    private static final int MOST_CONTROLLERS = 20;
     private static final int MAX_LENGTH = 64 << 10;
     /** Methods whose tokens contain no secret and need no expiry. They only lead to a network. */
     private static final Set<String> STANDING = Set.of("ca", "network");
@@ -83,6 +87,19 @@ record EnrollmentToken(SignedJWT jwt, URI issuer, String subject, String method,
                     e);
         }
         requireUnexpired(clock);
+    }
+
+    /** This token for each other controller that it names, if the API shares the port for routers, as it usually does. */
+    List<EnrollmentToken> atOthers() {
+        Object named = jwt.getPayload().toJSONObject().get("ctrls");
+        return (named instanceof List<?> addresses ? addresses.stream() : Stream.empty())
+                .limit(MOST_CONTROLLERS)
+                .flatMap(address -> HostPort.tryParse(String.valueOf(address).replaceFirst("^tls:", "")).stream())
+                .filter(address -> address.host().matches("[\\w.:-]+"))
+                .map(address -> URI.create("https://" + address))
+                .filter(other -> !other.equals(issuer))
+                .map(other -> new EnrollmentToken(jwt, other, subject, method, secret, roots))
+                .toList();
     }
 
     /** @throws ZitiException when the token has expired */

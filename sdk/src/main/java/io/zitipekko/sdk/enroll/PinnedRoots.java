@@ -1,12 +1,14 @@
 package io.zitipekko.sdk.enroll;
 
 import io.zitipekko.sdk.Internal;
+import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.pki.CertsOnlyPkcs7;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.PeerTrust;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
@@ -16,9 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Verifies a controller by the root CAs that an enrollment token names. Behind a load balancer each connection may reach
@@ -26,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class PinnedRoots {
+    private static final Logger LOG = LoggerFactory.getLogger(PinnedRoots.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final int LARGEST_BUNDLE = 4 << 20;
 
@@ -69,6 +75,34 @@ public final class PinnedRoots {
             }
             throw e;
         }
+    }
+
+    /**
+     * The token for the first of its controllers that responds and is under its roots, so that it outlives the one that
+     * issued it. Otherwise the token itself. Blocks.
+     */
+    static EnrollmentToken atReachableController(EnrollmentToken token) {
+        List<EnrollmentToken> others = token.roots().digests().isEmpty() ? List.of() : token.atOthers();
+        for (EnrollmentToken each : others.isEmpty()
+                ? others
+                : Stream.concat(Stream.of(token), others.stream()).toList()) {
+            try {
+                if (trustAt(each.issuer().toString(), token.roots(), Optional.empty())
+                                .isPresent()
+                        || each.equals(token)) {
+                    return each;
+                }
+            } catch (IOException e) {
+                LOG.debug(
+                        "the controller at {} cannot be reached: {}",
+                        each.issuer().getAuthority(),
+                        Explanation.of(e));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ZitiException("interrupted while enrolling", e);
+            }
+        }
+        return token;
     }
 
     private static final class AnyServer extends PeerTrust {

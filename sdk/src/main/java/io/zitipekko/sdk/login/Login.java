@@ -186,9 +186,8 @@ public final class Login {
 
     private String remedy() {
         return credentials instanceof Credentials.Certificate
-                ? " (the controller's log has the reason. If the identity is disabled, enable it. If its"
-                        + " certificate has expired or was replaced, re-enroll it. Its authentication policy must"
-                        + " allow certificates)"
+                ? " (ask an administrator: the identity may be disabled, its certificate may have expired or been replaced,"
+                        + " or its authentication policy may not allow certificates. The controller's log has the reason)"
                 : " (wrong username or password, or the identity is disabled or locked out: the"
                         + " controller's log has the reason)";
     }

@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.net.ssl.SSLContext;
@@ -50,6 +52,7 @@ public final class ControllerClient {
         private final List<URI> own;
         private volatile List<URI> all;
         private volatile URI preferred;
+        private volatile Set<String> listedIds = Set.of();
         /** Whether another one may be faster: the preferred one has not answered yet, or a call to it has failed. */
         private volatile boolean inDoubt;
 
@@ -131,6 +134,11 @@ public final class ControllerClient {
         return controllers.all;
     }
 
+    /** The ids in the last list of {@link #presentControllers}. */
+    public Set<String> listedIds() {
+        return controllers.listedIds;
+    }
+
     SecondTokens seconds() {
         return seconds;
     }
@@ -167,6 +175,9 @@ public final class ControllerClient {
                     .map(ZitiIdentityFile::clientApi)
                     .toList();
             add(listed);
+            controllers.listedIds = known.stream()
+                    .map(controller -> controller.path("id").asText())
+                    .collect(Collectors.toUnmodifiableSet());
             return known.size() < 2 || listed.isEmpty()
                     ? List.of()
                     : Stream.concat(Stream.of(controllers.preferred), listed.stream())

@@ -25,7 +25,7 @@ class CircuitConnectionTest {
 
     private final SharedMemory unread = SharedMemory.of(LIMIT);
     private final ScheduledExecutorService time = CircuitTimer.thread("circuit-time");
-    private final EdgeChannel edge = new EdgeChannel("r", "token", channel(), CircuitTimer.on(time));
+    private final EdgeChannel edge = new EdgeChannel("r", "token", channel(), CircuitTimer.on(time), ids -> {});
 
     @AfterEach
     void stop() {

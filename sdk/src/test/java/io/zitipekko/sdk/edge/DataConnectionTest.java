@@ -30,7 +30,7 @@ class DataConnectionTest {
     private Runnable atPause = () -> {};
     private final AtomicInteger writable = new AtomicInteger();
     private final DataConnection connection =
-            new DataConnection(new EdgeChannel("r", "token", channel(), TIMER), new ConnId(1), "connection");
+            new DataConnection(new EdgeChannel("r", "token", channel(), TIMER, ids -> {}), new ConnId(1), "connection");
 
     @Test
     void aWriterWaitsWhileMuchOfItsDataIsQueued() {

@@ -30,7 +30,7 @@ class EdgeChannelTest {
     private final List<Message> replies = new ArrayList<>();
     private boolean paused;
     private final ScheduledExecutorService time = CircuitTimer.thread("circuit-time");
-    private final EdgeChannel edge = new EdgeChannel("router-1", "token", channel(), CircuitTimer.on(time));
+    private final EdgeChannel edge = new EdgeChannel("router-1", "token", channel(), CircuitTimer.on(time), ids -> {});
 
     @AfterEach
     void stop() {

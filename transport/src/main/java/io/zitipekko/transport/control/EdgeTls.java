@@ -10,6 +10,9 @@ public final class EdgeTls {
     /** The inspection's name, before the identity's id. */
     public static final String INSPECTION = "identity-tls:";
 
+    /** Followed by an identity's id: whether one of its channels responds to a request now, as {@code true} or {@code false}. */
+    public static final String RESPONDS = "identity-responds:";
+
     /** Copies of one identity may run on different software. */
     private static final int MOST = 8;
 

@@ -7,6 +7,7 @@ import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -102,12 +103,23 @@ public record HttpProxy(String host, int port, Optional<String> authorization) {
             return new Choice(Choice::chosenByTheJvm, true);
         }
 
+        /** The proxy that leads to this server; empty for a direct connection. */
+        public Optional<HttpProxy> to(String host, int port) {
+            return proxies.apply(host, port);
+        }
+
         private static Optional<HttpProxy> chosenByTheJvm(String host, int port) {
             ProxySelector selector = ProxySelector.getDefault();
             if (selector == null) {
                 return Optional.empty();
             }
-            URI server = URI.create("https://" + new HostPort(host, port));
+            URI server;
+            try {
+                server = new URI("https://" + new HostPort(host, port));
+            } catch (URISyntaxException noHostName) {
+                // The dial reports it.
+                return Optional.empty();
+            }
             return selector.select(server).stream()
                     .findFirst()
                     .filter(proxy -> proxy.type() == Proxy.Type.HTTP)
@@ -124,8 +136,7 @@ public record HttpProxy(String host, int port, Optional<String> authorization) {
             ClassicActorSystemProvider system, String host, int port, Duration timeout, Optional<LocalInterface> from) {
         TcpDialer dialer = TcpDialer.get(system);
         Optional<Choice> choice = system.classicSystem().settings().setup().get(Choice.class);
-        HttpProxy proxy =
-                choice.flatMap(chosen -> chosen.proxies.apply(host, port)).orElse(null);
+        HttpProxy proxy = choice.flatMap(chosen -> chosen.to(host, port)).orElse(null);
         if (proxy == null) {
             return dialer.dial(host, port, timeout, from);
         }

@@ -40,5 +40,11 @@ public final class EdgeContentType {
     public static final int SERVICE_CHANGE_SET = 10903;
     public static final int POSTURE_STATE_CHANGE = 10904;
 
+    /**
+     * Our own, from a router to an SDK that has sent {@link EdgeHeader#WANTS_CONTROLLERS}. The body has the ids of the
+     * cluster's controllers, one a line.
+     */
+    public static final int CONTROLLERS = 10990;
+
     private EdgeContentType() {}
 }

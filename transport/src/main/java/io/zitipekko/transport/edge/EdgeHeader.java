@@ -93,6 +93,8 @@ public final class EdgeHeader {
     public static final int READY_FOR_BIND_SUCCESS = 1991;
     /** bool in a router's Result: a Bind may name its service in {@link #SERVICE_ID}, and have no token. Our own. */
     public static final int BINDS_WITHOUT_SESSION = 1992;
+    /** bool in an SDK's Hello: it wants {@link EdgeContentType#CONTROLLERS}, at once and after each change. Our own. */
+    public static final int WANTS_CONTROLLERS = 1993;
 
     /** bool: a router asks a controller about a host, not about a dialer. Our own. */
     public static final int PEER_HOSTS = 1995;

@@ -43,6 +43,11 @@ public interface ControllerClient {
     /** The connected controllers. */
     Set<ControllerId> connected();
 
+    /** The ids of the cluster's controllers, as last announced. Empty for a standalone controller. */
+    default Set<String> members() {
+        return Set.of();
+    }
+
     /** Whether this connected controller is OpenZiti's own software. */
     boolean isOpenZitis(ControllerId controller);
 
@@ -69,6 +74,9 @@ public interface ControllerClient {
 
         /** The channel to this controller has closed. */
         default void onDisconnected(ControllerId controller) {}
+
+        /** {@link #members} has changed. */
+        default void onMembersChanged() {}
 
         /** Repeats something small whenever a controller may have missed it. */
         static Listener repeating(Consumer<ControllerId> tell) {

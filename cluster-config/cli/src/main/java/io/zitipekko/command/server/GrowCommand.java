@@ -66,5 +66,7 @@ final class GrowCommand implements Runnable {
         System.out.println("  on each new server: ziti-pekko server --join "
                 + Launcher.quoted(String.valueOf(output.getFileName())) + " --address HOST --home FOLDER");
         System.out.println("  end with three or five servers: two are less available than one");
+        System.out.println(
+                "  then repeat 'invite' for unused invitations: each works only at the servers that ran when it was made");
     }
 }

@@ -60,6 +60,7 @@ public final class ControllerConnections implements ControllerClient {
     private volatile Optional<ControllerId> leader = Optional.empty();
     private volatile boolean everConnected;
     private volatile Set<String> removed = Set.of();
+    private volatile Set<String> members = Set.of();
     private final Function<Runnable, Cancellable> whenSilent;
 
     /** @param whenSilent runs a task after {@link #SILENT_AFTER} */
@@ -146,6 +147,19 @@ public final class ControllerConnections implements ControllerClient {
     /** Sets the ids of the controllers that were removed, as a controller tells. */
     void removed(Set<String> ids) {
         removed = ids;
+    }
+
+    /** Only {@link Controllers} calls it. */
+    void members(Set<String> ids) {
+        if (!ids.equals(members)) {
+            members = Set.copyOf(ids);
+            listeners.forEach(Listener::onMembersChanged);
+        }
+    }
+
+    @Override
+    public Set<String> members() {
+        return members;
     }
 
     /** The reason against a controller of this id; empty if it may be used. */

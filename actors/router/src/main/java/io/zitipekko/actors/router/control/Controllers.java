@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -194,6 +195,8 @@ public final class Controllers extends AbstractBehavior<Controllers.Command> {
             return this;
         }
         announced.forEach(this::connect);
+        connections.members(
+                a.getControllersList().stream().map(CtrlDetail::getId).collect(Collectors.toSet()));
         if (a.getIsLeader()) {
             for (TransportAddress known : new ArrayList<>(children.keySet())) {
                 if (!announced.contains(known) && !isNext(known, a)) {

@@ -142,6 +142,7 @@ final class EdgeAcceptor implements ChannelAcceptor {
                             } else {
                                 connection.authenticated(session.get());
                                 channel.resumeReading();
+                                ControllerHint.send(channel, services.parts().controllers());
                             }
                         },
                         services.parts().executor());

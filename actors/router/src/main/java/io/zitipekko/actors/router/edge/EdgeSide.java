@@ -6,6 +6,8 @@ import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.posture.DeviceReport;
+import io.zitipekko.actors.router.ControllerClient;
+import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.RefusalReporter;
 import io.zitipekko.actors.router.Registration;
 import io.zitipekko.actors.router.RouterSettings;
@@ -28,20 +30,28 @@ import io.zitipekko.actors.router.edge.subscription.ServiceSubscriptions;
 import io.zitipekko.transport.channel.ChannelAcceptor;
 import io.zitipekko.transport.channel.ChannelKind;
 import io.zitipekko.transport.channel.ChannelListener;
+import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.DevicePosture;
+import io.zitipekko.transport.edge.EdgeContentType;
+import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.tls.TlsPeer;
 import io.zitipekko.transport.tls.listener.ClientAuth;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import io.zitipekko.transport.tls.listener.WebSocketProtocol;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -58,6 +68,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * actors. The guardian also opens the sockets, and {@link #protocol} handles their connections.
  */
 public final class EdgeSide implements AutoCloseable {
+    private static final Duration RESPONSE_TIME = Duration.ofSeconds(2);
+    private static final int MOST_ASKED = 32;
+
     private final EdgeServices services;
     private final ActorRef<AccessGuard.Command> guard;
     private final List<Registration> registrations;
@@ -125,9 +138,18 @@ public final class EdgeSide implements AutoCloseable {
                         guard.tell(new AccessGuard.ApiSessionChanged(session));
                     }
                 }),
-                parts.controllers().onChange(controller -> {
-                    hosted.tell(new HostedServices.ControllerConnected(controller));
-                    reporter.tell(new ConnectReporter.ControllerConnected(controller));
+                parts.controllers().onChange(new ControllerClient.Listener() {
+                    @Override
+                    public void onConnected(ControllerId controller) {
+                        hosted.tell(new HostedServices.ControllerConnected(controller));
+                        reporter.tell(new ConnectReporter.ControllerConnected(controller));
+                    }
+
+                    @Override
+                    public void onMembersChanged() {
+                        registry.all()
+                                .forEach(connection -> ControllerHint.send(connection.channel(), parts.controllers()));
+                    }
                 }));
         EdgeServices services = new EdgeServices(
                 parts,
@@ -286,6 +308,22 @@ public final class EdgeSide implements AutoCloseable {
     /** @param identity an id as a controller has sent it */
     public Stream<NegotiatedTls> tlsOf(String identity) {
         return tls(EntityId.isPossible(identity) ? services.registry().of(new IdentityId(identity)) : List.of());
+    }
+
+    /** Whether an SDK of this identity responds in time. A connection stays open for minutes after its network is gone. */
+    public CompletionStage<Boolean> responds(String identity) {
+        CompletableFuture<Boolean> responded = new CompletableFuture<>();
+        // SDKs also answer the inspection of a connection that they do not have.
+        Message request = Message.of(
+                EdgeContentType.CONN_INSPECT_REQUEST,
+                Headers.builder().int32(EdgeHeader.CONN_ID, 0).build(),
+                "");
+        Collection<EdgeConnection> sdks =
+                EntityId.isPossible(identity) ? services.registry().of(new IdentityId(identity)) : List.of();
+        sdks.stream().limit(MOST_ASKED).forEach(sdk -> sdk.channel()
+                .request(Lane.HIGH, request, RESPONSE_TIME)
+                .thenRun(() -> responded.complete(true)));
+        return responded.completeOnTimeout(false, sdks.isEmpty() ? 0 : RESPONSE_TIME.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static Stream<NegotiatedTls> tls(Collection<EdgeConnection> channels) {

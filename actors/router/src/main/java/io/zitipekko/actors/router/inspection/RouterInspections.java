@@ -78,6 +78,9 @@ public final class RouterInspections {
                         EdgeTls.INSPECTION,
                         identity ->
                                 edge.map(side -> CompletableFuture.completedStage(EdgeTls.write(side.tlsOf(identity)))))
+                .onEach(
+                        EdgeTls.RESPONDS,
+                        identity -> edge.map(side -> side.responds(identity).thenApply(Object::toString)))
                 .on("router-data-model-index", () -> position().toString())
                 .on("router-controllers", () -> controllers(controllers.status())
                         .toString());

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
@@ -70,6 +71,7 @@ public record SavedLogin(
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SavedLogin.class);
+    private static final Duration LEARN_EVERY = Duration.ofSeconds(5);
     private static final int LARGEST_FILE = 16 << 20;
     /** Shortest remaining time of a token at the start of a command, so that it does not expire before the command ends. */
     private static final Duration LEAST = Duration.ofSeconds(60);
@@ -154,6 +156,11 @@ public record SavedLogin(
         return Files.exists(LoginFiles.of(name)) ? Optional.of(load(name)) : Optional.empty();
     }
 
+    /** Whether the user has logged in, or has named a login. Otherwise some commands use the identity of {@code up}. */
+    public static boolean isChosen() {
+        return SessionOptions.current().identity().isPresent() || Files.exists(LoginFiles.of(LoginFiles.selected()));
+    }
+
     /** The login that the running command uses. */
     public static SavedLogin load() {
         return load(LoginFiles.selected());
@@ -162,7 +169,8 @@ public record SavedLogin(
     static SavedLogin load(String name) {
         Path file = LoginFiles.of(name);
         if (!Files.exists(file)) {
-            throw new CommandFailure("not logged in: run '" + ProgramName.typed() + " edge login HOST:PORT -u USER"
+            throw new CommandFailure("not logged in as an administrator: run this on the server, or run '"
+                    + ProgramName.typed() + " edge login HOST:PORT -u USER"
                     + (name.equals(LoginFiles.DEFAULT) ? "" : " -i " + name) + "' first");
         }
         try {
@@ -202,7 +210,36 @@ public record SavedLogin(
     /** A client for the requests of one command. First renews an access token that expires soon. */
     public ManagementClient client() {
         SavedLogin current = current();
-        return current.client(current.tls());
+        ManagementClient client = current.client(current.tls());
+        if (!token.isEmpty()) {
+            SessionOptions.afterwards(() -> current.learnOthers(client));
+        }
+        return client;
+    }
+
+    /** Saves the controllers that the network has now. Of a script's many commands, one every few seconds asks. */
+    private void learnOthers(ManagementClient client) {
+        try {
+            Instant now = Instant.now();
+            if (!isLast()
+                    || Duration.between(Files.getLastModifiedTime(file()).toInstant(), now)
+                                    .abs()
+                                    .compareTo(LEARN_EVERY)
+                            < 0) {
+                return;
+            }
+            Files.setLastModifiedTime(file(), FileTime.from(now));
+            List<String> present = client.controllers();
+            SavedLogin saved = load(name);
+            if (!saved.controllers().containsAll(present)) {
+                saved.with(present.stream()
+                                .filter(other -> !other.equals(saved.url))
+                                .toList())
+                        .save();
+            }
+        } catch (IOException | ManagementException | CommandFailure e) {
+            LOG.debug("cannot update the list of controllers: {}", e.getMessage());
+        }
     }
 
     /** This log-in, with a new access token if this one expires soon. */

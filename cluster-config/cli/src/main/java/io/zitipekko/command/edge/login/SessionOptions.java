@@ -24,6 +24,8 @@ import picocli.CommandLine.ParseResult;
  * @param identity name of the saved login; empty for the one that {@code use} has chosen
  */
 public record SessionOptions(Optional<String> identity, RequestSettings requests) {
+    private static final ThreadLocal<@Nullable Runnable> AFTERWARDS = new ThreadLocal<>();
+
     private static final String IDENTITY = "--cli-identity";
     private static final String BODIES = "--output-request-json";
     private static final String TIMEOUT = "--timeout";
@@ -34,6 +36,13 @@ public record SessionOptions(Optional<String> identity, RequestSettings requests
 
     static SessionOptions current() {
         return CURRENT.get();
+    }
+
+    /** Runs the task when this thread's command has ended without an error, in place of an earlier one. */
+    static void afterwards(Runnable task) {
+        if (AFTERWARDS.get() != null) {
+            AFTERWARDS.set(task);
+        }
     }
 
     /** Adds the options to this command and its subcommands. A command's own option keeps its name. */
@@ -89,8 +98,12 @@ public record SessionOptions(Optional<String> identity, RequestSettings requests
                         printer(given.get(BODIES), System.out),
                         printer(given.get(VERBOSE), System.err))));
         try {
-            return command.getAsInt();
+            AFTERWARDS.set(() -> {});
+            int code = command.getAsInt();
+            Optional.ofNullable(AFTERWARDS.get()).ifPresent(Runnable::run);
+            return code;
         } finally {
+            AFTERWARDS.remove();
             CURRENT.remove();
         }
     }

@@ -1,0 +1,113 @@
+package io.zitipekko.sdk.watch;
+
+import io.zitipekko.sdk.Internal;
+import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.sdk.edge.EdgeChannels;
+import io.zitipekko.sdk.session.ControllerClient;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Cancellable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a context's list of controllers up to date, so that it outlives the one it knew first. Thread-safe; nothing blocks.
+ *
+ * <p>It asks a controller with each new token, and when a router names other controllers than the list has. So a network at
+ * rest gets no request. Only a context without such a router polls. All clients hear of a change at once, so each waits
+ * for a random time. That also bounds the requests that a hostile router can cause. It ends with the channels.
+ */
+@Internal
+public final class ControllerDiscovery {
+    private static final Duration SPREAD = Duration.ofSeconds(4);
+    private static final Duration LEAST_PAUSE = Duration.ofMillis(250);
+    /** Plus the spread. */
+    private static final Duration POLL = Duration.ofSeconds(5);
+    /** The controller that we ask may be behind the router. One without OIDC never lists the others. */
+    private static final int ATTEMPTS = 3;
+
+    private final ActorSystem system;
+    private final ControllerClient client;
+    private final EdgeChannels channels;
+    private final Consumer<List<URI>> found;
+
+    // Guarded by this.
+    private @Nullable ApiSession session;
+    private Set<String> named = Set.of();
+    private int attempts;
+    private @Nullable Cancellable timer;
+    /** Whether the timer is that of an attempt, or a request is under way. */
+    private boolean soon;
+
+    /** @param found gets the addresses of a cluster's controllers, on a thread that may block */
+    public ControllerDiscovery(
+            ActorSystem system, ControllerClient client, EdgeChannels channels, Consumer<List<URI>> found) {
+        this.system = system;
+        this.client = client;
+        this.channels = channels;
+        this.found = found;
+    }
+
+    /** Asks at once, and with this token from now on. */
+    public void use(ApiSession current) {
+        synchronized (this) {
+            session = current;
+        }
+        ask(current);
+    }
+
+    /** A router's word. It names none for a standalone controller. */
+    public synchronized void named(Set<String> ids) {
+        if (!ids.equals(named)) {
+            named = ids;
+            attempts = ATTEMPTS;
+            if (!soon) {
+                schedule();
+            }
+        }
+    }
+
+    private boolean differs() {
+        return attempts > 0 && !named.isEmpty() && !named.equals(client.listedIds());
+    }
+
+    private synchronized void schedule() {
+        if (timer != null) {
+            timer.cancel();
+        }
+        if (!channels.isClosed()) {
+            soon = differs();
+            Duration pause = (soon ? LEAST_PAUSE : POLL)
+                    .plusMillis(ThreadLocalRandom.current().nextLong(SPREAD.toMillis()));
+            timer = system.scheduler().scheduleOnce(pause, this::onTimer, system.dispatcher());
+        }
+    }
+
+    private void onTimer() {
+        ApiSession current;
+        synchronized (this) {
+            current = session;
+            if (current == null || channels.isClosed() || !differs() && channels.hearsOfControllers()) {
+                schedule();
+                return;
+            }
+            attempts = Math.max(0, attempts - 1);
+            soon = true;
+        }
+        ask(current);
+    }
+
+    private void ask(ApiSession current) {
+        client.presentControllers(current.token()).thenAcceptAsync(present -> {
+            schedule();
+            channels.peers().controllers(client.controllers());
+            if (!present.isEmpty()) {
+                found.accept(present);
+            }
+        });
+    }
+}
