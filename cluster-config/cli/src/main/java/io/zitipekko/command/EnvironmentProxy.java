@@ -133,7 +133,9 @@ final class EnvironmentProxy extends ProxySelector {
         Endpoint wanted = Endpoint.of(String.valueOf(server.getRawAuthority()));
         int port = wanted.port().orElse(SERVER_PORT);
         return List.of(
-                isThisMachine(wanted.host()) || direct.stream().anyMatch(entry -> names(entry, wanted.host(), port))
+                !"https".equalsIgnoreCase(server.getScheme())
+                                || isThisMachine(wanted.host())
+                                || direct.stream().anyMatch(entry -> names(entry, wanted.host(), port))
                         ? Proxy.NO_PROXY
                         : proxy);
     }

@@ -8,7 +8,6 @@ import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.URI;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,14 +29,13 @@ class EnvironmentProxyTest {
         return ProxySelector.getDefault().select(URI.create(server)).get(0);
     }
 
-    /** Most proxies lead to port 443 only, so programs that need routers would lose them. */
+    /** For example the collector of traces, and plain sockets. */
     @Test
-    void programsThatNeedRoutersAreNoPartOfIt() {
-        assertThat(Main.usesProxyOfEnvironment("edge", "login")).isTrue();
-        assertThat(Main.usesProxyOfEnvironment("router", "enroll")).isTrue();
-        for (String direct : List.of("host", "proxy", "quickstart", "controller", "router")) {
-            assertThat(Main.usesProxyOfEnvironment(direct, "run")).as(direct).isFalse();
-        }
+    void onlyTlsGoesThroughIt() {
+        EnvironmentProxy.install(Map.of("HTTPS_PROXY", "http://proxy.example:3128"));
+
+        assertThat(way("http://collector.example:4318")).isEqualTo(Proxy.NO_PROXY);
+        assertThat(way("socket://ctrl.example:6262")).isEqualTo(Proxy.NO_PROXY);
     }
 
     @ParameterizedTest
@@ -64,7 +62,7 @@ class EnvironmentProxyTest {
                 "https://usual.example",
                 "https://[fd00::1]:1280",
                 "https://[fe80::1]:1280",
-                "socket://my_ctrl:1280"
+                "https://my_ctrl:1280"
             })
     void thisMachineAndTheHostsOfNoProxyAreReachedDirectly(String server) {
         EnvironmentProxy.install(Map.of(
@@ -85,7 +83,7 @@ class EnvironmentProxyTest {
     void aProxyAndAServerMayHaveNamesWithUnderscores() {
         EnvironmentProxy.install(Map.of("HTTPS_PROXY", "http://alice:secret@my_proxy:3128"));
 
-        assertThat(way("socket://my_ctrl:1280").address())
+        assertThat(way("https://my_ctrl:1280").address())
                 .isEqualTo(InetSocketAddress.createUnresolved("my_proxy", 3128));
         assertThat(ask(Authenticator.RequestorType.PROXY).getUserName()).isEqualTo("alice");
     }

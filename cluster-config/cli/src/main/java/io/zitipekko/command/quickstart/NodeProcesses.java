@@ -55,6 +55,7 @@ final class NodeProcesses implements AutoCloseable {
             // For the launcher, which picks the node's class archive.
             builder.environment().put("ZITI_PEKKO_JAVA_OPTS", String.join(" ", SMALL));
             builder.environment().put("ZITI_PEKKO_NO_BUILD", "1");
+            builder.environment().put("NO_PROXY", "*");
             running.put(name, builder.start());
         } catch (IOException e) {
             throw new NodeException("node " + name + " cannot be started: " + Explanation.of(e), e);

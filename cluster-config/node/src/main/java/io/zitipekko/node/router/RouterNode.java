@@ -99,11 +99,9 @@ public final class RouterNode {
     }
 
     private static ActorSystemSetup setup(RouterSettings settings) {
-        ActorSystemSetup setup = ActorSystemSetup.create(BootstrapSetup.create(LocalSystem.config("ziti-router-node")));
-        return settings.controllers()
-                .proxy()
-                .map(proxy -> setup.withSetup(new HttpProxy.Choice(proxy)))
-                .orElse(setup);
+        return ActorSystemSetup.create(
+                BootstrapSetup.create(LocalSystem.config("ziti-router-node")),
+                settings.controllers().proxy().map(HttpProxy.Choice::new).orElseGet(HttpProxy.Choice::ofTheJvm));
     }
 
     /** Lets OpenZiti's command line find this process. */

@@ -1,6 +1,7 @@
 package io.zitipekko.node.trace;
 
 import com.typesafe.config.Config;
+import io.zitipekko.transport.dial.HttpProxy;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -18,7 +19,10 @@ public record TracedSystem(String service, String instance) {
     /** A system for commands that dial or host with the SDK. */
     public static ActorSystem<Void> ofApplication(String name, Config config) {
         return new TracedSystem("ziti-application", "")
-                .create(Behaviors.empty(), name, ActorSystemSetup.create(BootstrapSetup.create(config)));
+                .create(
+                        Behaviors.empty(),
+                        name,
+                        ActorSystemSetup.create(BootstrapSetup.create(config), HttpProxy.Choice.ofTheJvm()));
     }
 
     /** The system sends its last spans when it terminates. */

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.login.external;
 
 import io.zitipekko.actors.controller.settings.KeyFetchSettings;
+import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.dial.NameResolver;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
@@ -10,8 +11,10 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.SocketFactory;
@@ -79,11 +82,13 @@ final class KeyDownload {
             if (left.toMillis() <= 0) {
                 throw late(null);
             }
-            Call call = http.newCall(new Request.Builder()
-                    .url(url)
-                    // Kubernetes offers its keys only by the type of RFC 7517, and reads only the first such header.
-                    .header("Accept", "application/json, application/jwk-set+json, */*;q=0.5")
-                    .build());
+            Call call = throughProxy(http, url)
+                    .newCall(new Request.Builder()
+                            .url(url)
+                            // Kubernetes offers its keys only by the type of RFC 7517, and reads only the first such
+                            // header.
+                            .header("Accept", "application/json, application/jwk-set+json, */*;q=0.5")
+                            .build());
             call.timeout().timeout(left.toMillis(), TimeUnit.MILLISECONDS);
             try (Response response = call.execute()) {
                 if (!response.isRedirect()) {
@@ -100,6 +105,41 @@ final class KeyDownload {
                 client = null;
                 throw e;
             }
+        }
+    }
+
+    /**
+     * Uses the JVM's HTTPS proxy, if it has one for this URL. The proxy then chooses the address, so the guard can check only
+     * what the name resolves to here. Behind a proxy it often resolves to nothing.
+     */
+    private OkHttpClient throughProxy(OkHttpClient direct, HttpUrl url) throws IOException {
+        HttpProxy proxy = url.isHttps()
+                ? HttpProxy.Choice.ofTheJvm().to(url.host(), url.port()).orElse(null)
+                : null;
+        if (proxy == null) {
+            return direct;
+        }
+        for (InetAddress address : knownAddresses(direct, url.host())) {
+            guard.check(address);
+        }
+        return direct.newBuilder()
+                .proxy(new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.host(), proxy.port())))
+                .socketFactory(SocketFactory.getDefault())
+                .proxyAuthenticator((route, refusal) -> proxy.authorization()
+                        .filter(any -> refusal.request().header("Proxy-Authorization") == null)
+                        .map(login -> refusal.request()
+                                .newBuilder()
+                                .header("Proxy-Authorization", login)
+                                .build())
+                        .orElse(null))
+                .build();
+    }
+
+    private static List<InetAddress> knownAddresses(OkHttpClient http, String host) {
+        try {
+            return http.dns().lookup(host);
+        } catch (UnknownHostException onlyTheProxyKnows) {
+            return List.of();
         }
     }
 
