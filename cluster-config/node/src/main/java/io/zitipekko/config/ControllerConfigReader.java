@@ -125,7 +125,12 @@ public final class ControllerConfigReader {
         ControllerSettings.Control control = control(identity, apiAddress);
         WebSection webSection = new WebSection(
                 file, warnings, clock, !api.bool("disableOidcAutoBinding").orElse(false));
-        List<WebServer> web = webSection.servers(root, reloading, identity);
+        List<WebServer> web = webSection.servers(
+                root,
+                reloading,
+                identity,
+                new EnrolledTrust(config, identity, apiAddress, dataDir, text -> warnings.add(file + ": " + text))
+                        ::served);
         List<Path> certificates = certificateFiles(config, webSection.identities());
         warnOfApiAddress(apiAddress, web);
         ControllerSettings.Trust trust = trust(enrollment, identity, web);

@@ -23,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -77,10 +78,26 @@ public final class WebSection {
 
     /** @param nodeIdentity identity for servers without certificates of their own */
     public List<WebServer> servers(Section root, Supplier<Identity> nodeIdentity, Identity identity) {
+        return servers(root, nodeIdentity, identity, (own, addresses) -> own);
+    }
+
+    /** @param presented gets a server's own identity and its addresses, and returns the identity to use */
+    public List<WebServer> servers(
+            Section root,
+            Supplier<Identity> nodeIdentity,
+            Identity identity,
+            BiFunction<IdentityConfig, List<String>, IdentityConfig> presented) {
         List<WebServer> out = new ArrayList<>();
         for (Section w : root.sections("web")) {
             String name = w.requiredText("name");
-            Optional<IdentityConfig> own = w.section("identity").map(IdentitySection::read);
+            Optional<IdentityConfig> own = w.section("identity")
+                    .map(IdentitySection::read)
+                    .map(config -> presented.apply(
+                            config,
+                            w.sections("bindPoints").stream()
+                                    .filter(b -> !b.has("identity"))
+                                    .map(b -> hostAndPort(b, "address"))
+                                    .toList()));
             own.ifPresent(identities::add);
             Identity certificates = own.map(config -> IdentitySection.load(config, w.at("identity.cert")))
                     .orElse(identity);

@@ -1,4 +1,4 @@
-package io.zitipekko.node.router;
+package io.zitipekko.config;
 
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.pem.Pem;
