@@ -3,22 +3,21 @@ package io.zitipekko.command;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The list of commands in the program's help, by what a user wants to do. A command that no group names is listed last. */
+/** The list of commands in the program's help, by what a user wants to do. A command that no group names is listed last, by its name alone. */
 final class CommandGroups {
     private record Group(String heading, String names) {}
 
     private static final List<Group> GROUPS = List.of(
-            new Group("Get started", "server invite expose up explain status quickstart"),
-            new Group("Use and host services", "tunnel exec proxy host ping enroll"),
-            new Group(
-                    "Manage the network",
-                    "login list create update delete revoke unexpose export plan apply edge fabric"),
-            new Group("Run controllers and routers", "controller router run pki agent ops"));
+            new Group("Start", "server invite expose unexpose up down quickstart"),
+            new Group("Check", "status explain ping"),
+            new Group("Manage", "login list revoke plan apply export"),
+            new Group("On this machine", "tunnel exec"));
 
     private CommandGroups() {}
 
@@ -33,14 +32,27 @@ final class CommandGroups {
             CommandSpec command = each.commandSpec();
             left.put(command.name(), String.join(" ", command.usageMessage().description()));
         }
-        int width = left.keySet().stream().mapToInt(String::length).max().orElse(0) + 4;
+        int width = usual().stream().mapToInt(String::length).max().orElse(0) + 4;
         StringBuilder text = new StringBuilder();
         for (Group group : GROUPS) {
             text.append(section(help, group.heading(), List.of(group.names().split(" ")), left, width));
         }
+        Help.TextTable others = Help.TextTable.forColumns(
+                help.colorScheme(),
+                new Help.Column(help.commandSpec().usageMessage().width(), 2, Help.Column.Overflow.WRAP));
+        others.indentWrappedLines = 0;
+        others.addRowValues(String.join(", ", left.keySet()));
         return text
-                + section(help, "Other commands", List.copyOf(left.keySet()), left, width)
-                + String.format("%nRun '%s COMMAND --help' for the options of a command.%n", Launcher.typed());
+                + String.format(
+                        "%nAdvanced:%n%s%nRun '%s COMMAND --help' for the options of a command.%n",
+                        others, Launcher.typed());
+    }
+
+    /** The commands that the help describes, in its order. */
+    static List<String> usual() {
+        return GROUPS.stream()
+                .flatMap(group -> Stream.of(group.names().split(" ")))
+                .toList();
     }
 
     /** Takes these commands out of {@code left}, and shows the first sentence about each. */
@@ -53,7 +65,7 @@ final class CommandGroups {
         for (String name : names) {
             String about = left.remove(name);
             if (about != null) {
-                table.addRowValues(name, about.replaceFirst("(?<!e\\.g)\\. .*", "."));
+                table.addRowValues(name, about.replaceFirst("\\. .*", "."));
             }
         }
         return table.rowCount() == 0 ? "" : String.format("%n%s:%n%s", heading, table);

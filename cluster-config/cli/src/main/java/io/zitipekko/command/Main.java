@@ -29,6 +29,7 @@ import io.zitipekko.command.server.InviteCommand;
 import io.zitipekko.command.server.ServerCommand;
 import io.zitipekko.command.tunnel.ExecCommand;
 import io.zitipekko.command.tunnel.TunnelCommand;
+import io.zitipekko.command.up.DownCommand;
 import io.zitipekko.command.up.UpCommand;
 import io.zitipekko.node.HeadStart;
 import io.zitipekko.transport.provider.NativeCryptography;
@@ -55,6 +56,7 @@ import picocli.CommandLine.Command;
     ServerCommand.class,
     InviteCommand.class,
     UpCommand.class,
+    DownCommand.class,
     ControllerCommand.class,
     RouterCommand.class,
     PkiCommand.class,
@@ -145,23 +147,11 @@ public final class Main {
         } else if (TUNNELERS.contains(command.get(0)) && !command.get(1).equals("status")) {
             HeadStart.ofTunneler();
         }
-        if (usesProxyOfEnvironment(args)) {
+        // The nodes of a quickstart are all on this machine, whatever their address.
+        if (!command.get(0).equals("quickstart")) {
             EnvironmentProxy.install(System.getenv());
         }
         return commandLineFor(args).execute(args);
-    }
-
-    /**
-     * A node's own file names its proxy. {@code proxy} and {@code host} also need routers, but most proxies lead to port 443
-     * only. The nodes of a quickstart are all on this machine.
-     */
-    static boolean usesProxyOfEnvironment(String... args) {
-        List<String> command = Shortcuts.usual(args);
-        return ADMINISTRATION.contains(command.get(0))
-                || command.get(0).equals("enroll")
-                || (Set.of("explain", "ping", "status").contains(command.get(0))
-                        && Arrays.stream(args).noneMatch(word -> word.matches("(-i|--identity).*")))
-                || command.equals(List.of("router", "enroll"));
     }
 
     private static boolean isVerbose(String[] args) {

@@ -160,7 +160,13 @@ final class CliReference {
                 .map(CommandLine::getCommandSpec)
                 .distinct()
                 .filter(each -> !each.usageMessage().hidden())
+                .sorted(Comparator.comparing(each -> command.parent() == null ? place(each) : 0))
                 .toList();
+    }
+
+    private static int place(CommandSpec command) {
+        int index = CommandGroups.usual().indexOf(command.name());
+        return index < 0 ? Integer.MAX_VALUE : index;
     }
 
     /** The help quotes commands and values with apostrophes. */

@@ -47,10 +47,12 @@ class MainIT {
         String help = program.getUsageMessage();
 
         assertThat(help)
-                .containsSubsequence("Get started:", "  quickstart ", "  edge ", "Other commands:", "  version ");
+                .containsSubsequence(
+                        "Start:", "  server ", "  up ", "Check:", "Manage:", "Advanced:", " edge,", " version");
         program.getSubcommands().values().stream()
                 .filter(command -> !command.getCommandSpec().usageMessage().hidden())
-                .forEach(command -> assertThat(help).containsOnlyOnce("\n  " + command.getCommandName() + " "));
+                .forEach(command ->
+                        assertThat(help).containsPattern("(?m)(^  |, )" + command.getCommandName() + "( {2}|,|$)"));
     }
 
     @Test

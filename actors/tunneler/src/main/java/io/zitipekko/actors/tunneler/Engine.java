@@ -1,21 +1,18 @@
 package io.zitipekko.actors.tunneler;
 
 import io.zitipekko.actors.tunneler.config.HostTerminator;
-import io.zitipekko.actors.tunneler.config.Intercept;
-import io.zitipekko.actors.tunneler.config.PortRange;
-import io.zitipekko.actors.tunneler.dial.DialTable;
-import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
-import io.zitipekko.actors.tunneler.overlay.Protocol;
-import io.zitipekko.actors.tunneler.overlay.Service;
+import io.zitipekko.actors.tunneler.status.LastDials;
+import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.transport.address.TransportAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -100,54 +97,27 @@ public final class Engine implements AutoCloseable {
         return state.terminators.configs();
     }
 
+    /** The status without a question to anybody. */
     public TunnelStatus status() {
-        DialTable table = state.dials.table();
-        Map<String, List<String>> listening = state.ports.listening();
-        Map<String, String> portProblems = state.ports.problems();
-        Map<String, List<TunnelStatus.Dialed>> dialed = table.services().stream()
-                .collect(Collectors.groupingBy(
-                        service -> service.identity().key(),
-                        Collectors.mapping(
-                                service -> status(service, listening, portProblems), Collectors.toUnmodifiableList())));
-        return new TunnelStatus(
-                table.identities().stream()
-                        .map(identity -> new TunnelStatus.Identity(
-                                identity.key(),
-                                identity.catalog().name(),
-                                identity.catalog().problem().orElse(""),
-                                dialed.getOrDefault(identity.key(), List.of()),
-                                state.terminators.status(identity.overlay()),
-                                identity.catalog().services().stream()
-                                        .filter(Service::requiresVerification)
-                                        .map(Service::name)
-                                        .sorted()
-                                        .toList()))
-                        .toList(),
-                state.counts.counters(state.circuits.size()),
-                state.counts.refusals());
+        return new StatusReport(state, state.dials.table(), Map.of(), MachineProblems.NONE).status();
     }
 
-    private TunnelStatus.Dialed status(
-            DialedService service, Map<String, List<String>> listening, Map<String, String> portProblems) {
-        Optional<Intercept> intercept = service.intercept();
-        List<String> ports = List.copyOf(listening.getOrDefault(service.name(), List.of()));
-        boolean unreachable = state.settings.intercepts() && intercept.isEmpty() && ports.isEmpty();
-        return new TunnelStatus.Dialed(
-                service.name(),
-                intercept.stream()
-                        .flatMap(config -> config.protocols().stream())
-                        .map(Protocol::text)
-                        .toList(),
-                intercept.map(Intercept::addresses).orElse(List.of()),
-                intercept.stream()
-                        .flatMap(config -> config.ports().stream())
-                        .map(PortRange::toString)
-                        .toList(),
-                ports,
-                service.problem()
-                        .orElse(portProblems.getOrDefault(
-                                service.name(),
-                                unreachable ? "it has no intercept.v1 config to specify its addresses" : "")));
+    /** The status after each identity has {@linkplain Overlay#check asked} the network. */
+    public CompletionStage<TunnelStatus> checked(CompletionStage<MachineProblems> machine) {
+        Map<String, String> cutOff = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(state.identities().stream()
+                        .map(identity -> identity.overlay()
+                                .check()
+                                .thenAccept(problem -> problem.ifPresent(text -> cutOff.put(identity.key(), text)))
+                                .toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenCombineAsync(
+                        machine, (all, found) -> new StatusReport(state, state.dials.table(), cutOff, found).status());
+    }
+
+    /** Takes the results of dials that did not come through {@link #dials}, such as a trial. */
+    public LastDials lastDials() {
+        return state.counts.outgoing();
     }
 
     /** Stops following the identities. Terminators and circuits stay until their overlays end. */

@@ -13,6 +13,7 @@ import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Dial;
 import io.zitipekko.actors.tunneler.overlay.MemoryOverlay;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.transport.dial.TcpConnection;
 import java.net.InetSocketAddress;
@@ -214,15 +215,60 @@ final class EngineTest {
         TunnelStatus status = engine.status();
         assertThat(status.identities().get(0).dialed())
                 .containsExactly(new TunnelStatus.Dialed(
-                        "web", List.of("tcp", "udp"), List.of("*.web"), List.of("80-89"), List.of(), ""));
+                        "web", List.of("tcp", "udp"), List.of("*.web"), List.of("80-89"), List.of(), "", false));
         assertThat(status.identities().get(1).hosted())
                 .containsExactly(
-                        new TunnelStatus.Hosted("broken", "", "", 0, "", "host.v1: address is missing", ""),
-                        new TunnelStatus.Hosted("web", "tcp:server:1", "", 0, "default", "", ""));
+                        new TunnelStatus.Hosted("broken", "", "", 0, "", "host.v1: address is missing", "", false),
+                        new TunnelStatus.Hosted("web", "tcp:server:1", "", 0, "default", "", "", false));
         assertThat(status.refusals()).singleElement().satisfies(refusal -> {
             assertThat(refusal.reason()).isEqualTo("no service intercepts tcp:nowhere:80");
             assertThat(refusal.count()).isEqualTo(2);
         });
+    }
+
+    @Test
+    void aServiceIsConfirmedOnlyByItsLastDialAndEqualRefusalsShareARow() {
+        service("web");
+        assertThat(connect("a.web").ask("1")).isEqualTo("1");
+        await().until(() -> dialed(engine.status()).confirmed());
+
+        server.remove("web");
+        await().until(() -> server.terminators("web").isEmpty());
+        for (String name : List.of("a.web", "nowhere", "a.web")) {
+            assertThatThrownBy(() -> connect(name).ask("2")).isNotNull();
+        }
+
+        await().untilAsserted(() -> {
+            assertThat(dialed(engine.status()).problem()).startsWith("its last 2 dials failed: ");
+            assertThat(engine.status().refusals())
+                    .extracting(TunnelStatus.Refusal::count)
+                    .containsExactlyInAnyOrder(1L, 2L);
+        });
+    }
+
+    @Test
+    void aProblemOfTheMachineOutweighsAnEarlierSuccess() {
+        service("web");
+        engine.lastDials().succeeded("web");
+
+        TunnelStatus general = checked(new MachineProblems(Map.of(), List.of("a firewall")));
+
+        assertThat(general.problems()).containsExactly("a firewall");
+        assertThat(dialed(general).confirmed()).isFalse();
+        assertThat(dialed(checked(new MachineProblems(Map.of("web", "in /etc/hosts"), List.of())))
+                        .problem())
+                .isEqualTo("in /etc/hosts");
+        assertThat(dialed(checked(MachineProblems.NONE)).confirmed()).isTrue();
+    }
+
+    private TunnelStatus checked(MachineProblems machine) {
+        return engine.checked(CompletableFuture.completedStage(machine))
+                .toCompletableFuture()
+                .join();
+    }
+
+    private static TunnelStatus.Dialed dialed(TunnelStatus status) {
+        return status.identities().get(0).dialed().get(0);
     }
 
     @Test

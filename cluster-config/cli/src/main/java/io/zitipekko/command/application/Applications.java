@@ -133,7 +133,9 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
             throw new CommandFailure(
                     "-i " + identity + " has no certificate: log in with -u USER, -e TOKEN.jwt, --browser or --device");
         }
-        ZitiOptions options = ZitiOptions.DEFAULTS.withLogin(adjust.apply(proof.login(url, tls)));
+        ZitiOptions options = ZitiOptions.DEFAULTS
+                .withLogin(adjust.apply(proof.login(url, tls)))
+                .withRenewal(!proof.borrowed);
         if (!lasting) {
             return system -> CompletableFuture.completedStage(credentials)
                     .thenCompose(given -> given.isPresent()

@@ -60,6 +60,9 @@ public final class CredentialOptions {
     @Option(names = "--no-oidc", description = "Use a legacy API session, even if the controller supports OIDC.")
     boolean stored;
 
+    /** Whether the identity file belongs to another process, which renews its certificate. */
+    public boolean borrowed;
+
     public Optional<Path> tokenFile() {
         return Optional.of(tokenFile).filter(file -> !file.toString().isEmpty());
     }

@@ -10,6 +10,7 @@ import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.tunnel.SdkOverlay;
 import io.zitipekko.sdk.ZitiContext;
@@ -53,9 +54,8 @@ public final class ExecCommand implements Callable<Integer> {
 
     @Option(
             names = {"-i", "--identity"},
-            required = true,
             paramLabel = "FILE",
-            description = "Identity file. The command cannot read it.")
+            description = "Identity file (default: that of 'up'). The command cannot read it.")
     Path identity = Path.of("");
 
     @Option(
@@ -90,6 +90,12 @@ public final class ExecCommand implements Callable<Integer> {
     }
 
     private int run() throws IOException {
+        if (identity.toString().isEmpty()) {
+            identity = UpIdentity.file();
+            // The directory may also hold an earlier key.
+            hidden = Stream.concat(hidden.stream(), Stream.of(identity.resolveSibling("")))
+                    .toList();
+        }
         // It renews no certificate, because a replaced file would no longer be hidden.
         var login = Applications.loginOnce(identity, credentials);
         Job job = new Job(command, hiddenPaths(), Set.of());

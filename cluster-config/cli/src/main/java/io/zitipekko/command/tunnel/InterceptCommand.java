@@ -1,9 +1,9 @@
 package io.zitipekko.command.tunnel;
 
+import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.intercept.Interception;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
-import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
 import io.zitipekko.actors.tunneler.tproxy.Preflight;
 import io.zitipekko.command.CommandFailure;
@@ -56,7 +56,7 @@ final class InterceptCommand implements Callable<Integer> {
     }
 
     /** Blocks until the process is stopped, and returns the exit code. Calls {@code ready} once the services work. */
-    static int run(TunnelOptions options, InterceptionSettings settings, Consumer<TunnelStatus> ready) {
+    static int run(TunnelOptions options, InterceptionSettings settings, Consumer<Engine> ready) {
         try {
             Preflight.check();
         } catch (IOException e) {
@@ -73,14 +73,15 @@ final class InterceptCommand implements Callable<Integer> {
                     return started.join()::close;
                 });
         Interception interception = started.join();
-        tunnel.status().add("interception", interception::status);
+        tunnel.status().add(interception);
+        LocalRequests.serve(tunnel, options.home, true);
         CompletableFuture<Void> failed = new CompletableFuture<>();
         var unusedEnd = interception.ended().thenRun(() -> failed.complete(null));
         var unusedStart = tunnel.served()
                 .thenCompose(done -> interception.ready())
                 .whenComplete((done, failure) -> {
                     if (failure == null) {
-                        ready.accept(tunnel.engine().status());
+                        ready.accept(tunnel.engine());
                         ServiceManager.ready();
                     } else {
                         LOG.error("the services cannot be intercepted: {}", Explanation.of(failure));
@@ -90,8 +91,8 @@ final class InterceptCommand implements Callable<Integer> {
         return Foreground.untilStopped(tunnel::stop, failed);
     }
 
-    private static void announce(TunnelStatus status) {
-        long services = status.identities().stream()
+    private static void announce(Engine engine) {
+        long services = engine.status().identities().stream()
                 .flatMap(identity -> identity.dialed().stream())
                 .filter(service -> !service.addresses().isEmpty())
                 .count();

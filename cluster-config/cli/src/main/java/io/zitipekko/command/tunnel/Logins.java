@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -121,6 +122,13 @@ final class Logins {
                 .collect(Collectors.toSet());
         return logins.entrySet().stream()
                 .allMatch(login -> login.getValue().isCompletedExceptionally() || served.contains(login.getKey()));
+    }
+
+    /** Empty unless the identity with this key has logged in. */
+    Optional<ZitiContext> context(String key) {
+        return Optional.ofNullable(logins.get(key))
+                .filter(login -> login.isDone() && !login.isCompletedExceptionally())
+                .map(CompletableFuture::join);
     }
 
     /** Closes the identity's connections and logs out. */

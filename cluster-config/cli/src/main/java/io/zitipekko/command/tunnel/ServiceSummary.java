@@ -1,22 +1,43 @@
 package io.zitipekko.command.tunnel;
 
+import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The few lines that tell a user, after the start, what a tunneler can reach and what it hosts. */
 final class ServiceSummary {
     private static final int MAX_SERVICES = 10;
+    /** The terminators follow the table of services by a moment. */
+    private static final Executor AFTER_HOSTING = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
 
     private ServiceSummary() {}
 
-    static String of(TunnelStatus status) {
+    /** Prints all identities now, and each other one when it has logged in. */
+    static void print(Engine engine) {
+        List<TunnelStatus.Identity> first = engine.status().identities();
+        System.out.println(of(first));
+        Set<String> told = ConcurrentHashMap.newKeySet();
+        first.stream().filter(identity -> identity.problem().isEmpty()).forEach(identity -> told.add(identity.key()));
+        engine.dials().subscribe(table -> table.identities().stream()
+                .filter(identity -> identity.catalog().problem().isEmpty() && told.add(identity.key()))
+                .forEach(late -> AFTER_HOSTING.execute(() -> System.out.println(of(engine.status().identities().stream()
+                        .filter(identity -> identity.key().equals(late.key()))
+                        .toList())))));
+    }
+
+    static String of(List<TunnelStatus.Identity> identities) {
         List<String> lines = new ArrayList<>();
-        for (TunnelStatus.Identity identity : status.identities()) {
+        for (TunnelStatus.Identity identity : identities) {
             if (!identity.problem().isEmpty()) {
                 lines.add(identity.key() + " is not connected: " + identity.problem());
                 continue;

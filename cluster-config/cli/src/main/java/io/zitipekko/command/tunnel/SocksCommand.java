@@ -1,7 +1,9 @@
 package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.command.run.Foreground;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,10 +22,14 @@ final class SocksCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (options.files.isEmpty() && options.directory == null) {
+            options.files = List.of(UpIdentity.file());
+            options.credentials.borrowed = true;
+        }
         RunningTunnel tunnel = options.start(EngineSettings.BARE.withIntercepts());
         Foreground.await(tunnel.served());
         String guide = socks.open(tunnel, new InterceptOptions().stateDirectory(System.getenv()));
-        System.out.println(ServiceSummary.of(tunnel.engine().status()));
+        ServiceSummary.print(tunnel.engine());
         System.out.println(guide);
         return tunnel.untilStopped();
     }

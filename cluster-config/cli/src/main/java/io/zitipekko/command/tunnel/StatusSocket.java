@@ -1,6 +1,5 @@
 package io.zitipekko.command.tunnel;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,18 +7,29 @@ import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import io.zitipekko.actors.tunneler.Engine;
+import io.zitipekko.actors.tunneler.intercept.Interception;
+import io.zitipekko.actors.tunneler.intercept.InterceptionStatus;
+import io.zitipekko.actors.tunneler.status.MachineProblems;
+import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.agent.ProcessSocket;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
 
 /** Answers {@code tunnel status} with the state of an engine and its front ends, until the actor system ends. */
 final class StatusSocket {
     private final Engine engine;
     private final Map<String, Supplier<?>> frontEnds = new ConcurrentSkipListMap<>();
+
+    private volatile @Nullable Interception interception;
 
     private StatusSocket(Engine engine) {
         this.engine = engine;
@@ -37,12 +47,38 @@ final class StatusSocket {
         frontEnds.put(key, state);
     }
 
-    JsonNode json() {
+    void add(Interception started) {
+        interception = started;
+        add("interception", started::status);
+    }
+
+    boolean intercepts() {
+        return interception != null;
+    }
+
+    /** What keeps this machine's programs from the tunneler now. */
+    CompletionStage<MachineProblems> machine() {
+        Interception running = interception;
+        return CompletableFuture.completedStage(running == null ? MachineProblems.NONE : problems(running.status()));
+    }
+
+    private static MachineProblems problems(InterceptionStatus status) {
+        List<String> general = new ArrayList<>(status.resolver().advice());
+        status.collisions().forEach(route -> general.add("the pool collides with " + route));
+        if (!status.problem().isEmpty()) {
+            general.add(status.problem());
+        }
+        return new MachineProblems(Map.of(), general);
+    }
+
+    /** Blocks for some seconds if the network does not respond. */
+    ObjectNode json() {
         ObjectMapper mapper = new ObjectMapper()
                 .registerModule(new SimpleModule()
                         .addSerializer(Instant.class, ToStringSerializer.instance)
                         .addSerializer(Optional.class, new StdDelegatingSerializer(new AsText())));
-        ObjectNode json = mapper.valueToTree(engine.status());
+        ObjectNode json = mapper.valueToTree(Foreground.await(engine.checked(machine())));
+        json.put("pid", ProcessHandle.current().pid());
         frontEnds.forEach((key, state) -> json.set(key, mapper.valueToTree(state.get())));
         return json;
     }

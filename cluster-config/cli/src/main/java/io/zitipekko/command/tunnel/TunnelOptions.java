@@ -71,6 +71,9 @@ final class TunnelOptions {
     @Nullable
     CommandSpec command;
 
+    /** The state directory, if {@code up} runs this tunneler. */
+    Optional<Path> home = Optional.empty();
+
     /** Starts the engine, and returns when the identities of {@code -i} are logged in. */
     RunningTunnel start(EngineSettings settings) {
         return start(settings, (system, engine) -> () -> CompletableFuture.completedStage(Done.done()));

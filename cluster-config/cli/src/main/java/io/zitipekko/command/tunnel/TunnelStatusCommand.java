@@ -3,7 +3,10 @@ package io.zitipekko.command.tunnel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.StatusText;
 import io.zitipekko.node.agent.AgentProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,10 +19,10 @@ import picocli.CommandLine.Option;
 /** {@code tunnel status}. */
 @Command(
         name = "status",
-        description = "Show the identities, services and last refusals of the tunnelers on this machine.")
+        description = "Show the identities, services and last refusals of the tunnelers on this machine.",
+        footer = {"", "Exits with 1 if a tunneler has a problem, or none runs."})
 final class TunnelStatusCommand implements Callable<Integer> {
-    private static final int ROWS = 20;
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Option(
             names = {"-p", "--pid"},
@@ -27,7 +30,7 @@ final class TunnelStatusCommand implements Callable<Integer> {
     @Nullable
     Long pid;
 
-    @Option(names = "--all", description = "Show all rows, instead of " + ROWS + " of each table.")
+    @Option(names = "--all", description = "Show all rows, instead of " + StatusText.ROWS + " of each table.")
     boolean all;
 
     @Option(
@@ -43,16 +46,29 @@ final class TunnelStatusCommand implements Callable<Integer> {
             mapper.readerForUpdating(found.addObject().put("pid", process.pid()))
                     .readValue(process.tunnelStatus());
         }
-        if (json) {
-            System.out.println(JsonOutput.text(found));
-            return 0;
+        // That of another user tells less.
+        if (found.isEmpty()) {
+            LocalTunneler.ask(LocalTunneler.Request.STATUS)
+                    .filter(status -> pid == null || pid == status.path("pid").asLong())
+                    .ifPresent(found::add);
         }
+        if (found.isEmpty()) {
+            throw new CommandFailure("no running tunneler found" + (pid == null ? "" : " with process id " + pid)
+                    + ": start one with 'up' or 'tunnel', or use sudo if another user runs it");
+        }
+        boolean healthy = true;
         String gap = "";
         for (JsonNode status : found) {
-            System.out.println(gap + "tunneler, process " + status.path("pid").asLong());
-            new StatusText(status, all ? Integer.MAX_VALUE : ROWS, System.out).print();
-            gap = System.lineSeparator();
+            healthy &= StatusText.isHealthy(status);
+            if (!json) {
+                System.out.print(gap);
+                new StatusText(status, all ? Integer.MAX_VALUE : StatusText.ROWS, System.out).print();
+                gap = System.lineSeparator();
+            }
         }
-        return 0;
+        if (json) {
+            System.out.println(JsonOutput.text(found));
+        }
+        return healthy ? 0 : 1;
     }
 }

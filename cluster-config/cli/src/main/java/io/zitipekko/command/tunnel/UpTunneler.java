@@ -1,8 +1,8 @@
 package io.zitipekko.command.tunnel;
 
+import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
-import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Launcher;
@@ -10,6 +10,7 @@ import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 
 /** The tunneler of {@code up}, with its options. It intercepts if it can, and otherwise offers the proxy. */
@@ -30,6 +31,7 @@ public final class UpTunneler {
         TunnelOptions options = new TunnelOptions();
         options.directory = identities;
         options.credentials = credentials;
+        options.home = Optional.of(state);
         try {
             return InterceptCommand.run(options, settings, UpTunneler::announce);
         } catch (CommandFailure e) {
@@ -39,7 +41,8 @@ public final class UpTunneler {
             RunningTunnel tunnel = options.start(settings.applyTo(EngineSettings.BARE, "this identity"));
             Foreground.await(tunnel.served());
             String guide = socks.open(tunnel, state);
-            System.out.println(ServiceSummary.of(tunnel.engine().status()));
+            LocalRequests.serve(tunnel, options.home, false);
+            ServiceSummary.print(tunnel.engine());
             System.out.println("Hosting works, but programs reach services only through a proxy, because "
                     + reason(unavailable, identities));
             System.out.println(guide);
@@ -47,10 +50,10 @@ public final class UpTunneler {
         }
     }
 
-    private static void announce(TunnelStatus status) {
-        System.out.println(ServiceSummary.of(status));
+    private static void announce(Engine engine) {
+        ServiceSummary.print(engine);
         if (System.console() != null
-                && status.identities().stream()
+                && engine.status().identities().stream()
                         .anyMatch(identity -> identity.problem().isEmpty())) {
             System.out.println("Leave this running; Ctrl-C disconnects. To run it in the background and at each boot"
                     + " instead: " + Launcher.typed() + " up --service");

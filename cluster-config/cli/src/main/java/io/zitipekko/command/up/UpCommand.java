@@ -3,11 +3,13 @@ package io.zitipekko.command.up;
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.tunnel.UpTunneler;
 import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.enroll.Enrollment;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.Closeable;
@@ -18,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -81,9 +82,7 @@ public final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Optional<String> script = service ? Optional.of(requireService()) : Optional.empty();
-        UpHome home = folder == null
-                ? UpHome.usual(service ? Map.of() : System.getenv(), System.getProperty("user.name", ""))
-                : new UpHome(folder);
+        UpHome home = new UpHome(folder != null ? folder : (service ? UpFolder.OF_ROOT : UpFolder.usual()).path());
         if (!service && UpService.owns(home) && !UpService.USER.equals(System.getProperty("user.name"))) {
             throw new CommandFailure(
                     home.folder() + " belongs to the systemd service: add --service, or choose another --home");
@@ -103,15 +102,17 @@ public final class UpCommand implements Callable<Integer> {
         if (!forRouter && own.isPresent()) {
             throw new CommandFailure("--address is for routers: an identity opens no port");
         }
+        // Before anything is written.
+        Optional<TransportAddress> advertised = own.map(text -> AddressOption.read(text, AddressOption.ROUTER_PORT));
         if (script.isPresent()) {
             new UpService(script.get(), forRouter).install(home, token, own);
             return 0;
         }
         Closeable lock = home.lock();
         try (lock) {
+            home.noteProcess();
             if (forRouter) {
-                UpRouter router =
-                        new UpRouter(home, own.map(text -> AddressOption.read(text, AddressOption.ROUTER_PORT)));
+                UpRouter router = new UpRouter(home, advertised);
                 if (token.isPresent() && !(home.hasUsed(token.get()) && router.isEnrolled())) {
                     router.enroll(token.get());
                 }

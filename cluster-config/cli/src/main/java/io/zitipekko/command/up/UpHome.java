@@ -1,59 +1,145 @@
 package io.zitipekko.command.up;
 
 import io.zitipekko.actors.controller.enrollment.KeyEnrollments;
+import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.local.UpFolder;
+import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.PrivateHome;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.text.SavedText;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The state directory of {@code up}. It holds either identities or one router, and the hashes of the tokens that made them. */
 record UpHome(Path folder) {
+    private static final Duration LONGEST_STOP = Duration.ofSeconds(30);
+    private static final Pattern PROCESS = Pattern.compile("(\\d{1,18}) (\\d{1,18})");
+    /** The lock is last, so that an interrupted {@code down --forget} can be repeated. */
+    private static final List<String> STORED = List.of(
+            "identities",
+            "used-tokens",
+            "router",
+            "router.yml",
+            "router.yml.old",
+            "endpoints.yml",
+            InterceptionSettings.ADDRESS_FILE,
+            "proxy-password",
+            "up.pid",
+            "up.lock");
+
     UpHome {
         folder = folder.toAbsolutePath().normalize();
     }
 
-    /** Root has a folder of its own, because {@code /var/lib/ziti-pekko} belongs to the user of the package's nodes. */
-    static UpHome usual(Map<String, String> environment, String user) {
-        String ofUnit = environment.getOrDefault("STATE_DIRECTORY", "");
-        if (!ofUnit.isBlank()) {
-            return new UpHome(Path.of(ofUnit.replaceFirst(":.*", "")));
-        }
-        if (user.equals("root")) {
-            return new UpHome(Path.of("/var/lib/ziti-pekko-up"));
-        }
-        String home = environment.getOrDefault("HOME", "");
-        Path state = Stream.of("XDG_STATE_HOME", "LOCALAPPDATA")
-                .map(name -> Path.of(environment.getOrDefault(name, "")))
-                .filter(Path::isAbsolute)
-                .findFirst()
-                .orElse(Path.of(home.isBlank() ? System.getProperty("user.home") : home, ".local", "state"));
-        return new UpHome(state.resolve("ziti-pekko"));
-    }
-
     /** Two processes would enroll twice, and would invalidate each other's certificates when they renew them. */
     Closeable lock() {
-        return PrivateHome.lock(folder.resolve("up.lock"));
+        return PrivateHome.lock(lockFile());
     }
 
-    /** The tunneler's identity directory. */
+    private Path lockFile() {
+        return folder.resolve("up.lock");
+    }
+
+    private Path processFile() {
+        return folder.resolve("up.pid");
+    }
+
+    /** Whether {@code up} has run here. */
+    boolean exists() {
+        return Files.exists(lockFile());
+    }
+
+    /** Tells {@link #stop} that this process has the lock. */
+    void noteProcess() {
+        PkiFolder.write(
+                processFile(),
+                ProcessHandle.current().pid() + " " + UpHome.startOf(ProcessHandle.current()) + "\n",
+                "rw-------");
+    }
+
+    /** The id alone may be that of another process: after a restart, or outside a container. */
+    private static long startOf(ProcessHandle process) {
+        return process.info().startInstant().map(Instant::getEpochSecond).orElse(0L);
+    }
+
+    /** Ends the process that has the lock, and waits for it. Returns false if there is none. */
+    boolean stop() throws IOException {
+        try (FileChannel file = FileChannel.open(lockFile(), StandardOpenOption.WRITE)) {
+            if (file.tryLock() != null) {
+                return false;
+            }
+            ProcessHandle process = notedProcess()
+                    .orElseThrow(() -> new CommandFailure(
+                            "the process that uses " + folder + " cannot be found: stop it where it was started"));
+            if (!process.destroy()) {
+                throw new CommandFailure("process " + process.pid() + " belongs to another user: run this with sudo");
+            }
+            // The lock ends with the process, even if its parent does not collect it.
+            LocalNetwork.awaitUntil("process " + process.pid() + " has stopped", LONGEST_STOP, () -> locks(file));
+            return true;
+        }
+    }
+
+    private static boolean locks(FileChannel file) {
+        try {
+            return file.tryLock() != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Optional<ProcessHandle> notedProcess() throws IOException {
+        Matcher noted = PROCESS.matcher(
+                Files.exists(processFile()) ? SavedText.read(processFile(), 64).strip() : "");
+        if (!noted.matches()) {
+            return Optional.empty();
+        }
+        long start = Long.parseLong(noted.group(2));
+        // Linux derives a start from the time of the boot, which moves when the clock is set.
+        return ProcessHandle.of(Long.parseLong(noted.group(1)))
+                .filter(process -> Math.abs(startOf(process) - start) <= 60);
+    }
+
+    /** Deletes what {@code up} stores, and the directory unless the user has other files there. Follows no link. */
+    void delete() throws IOException {
+        for (String name : STORED) {
+            if (Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+                try (Stream<Path> files = Files.walk(folder.resolve(name))) {
+                    for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                        Files.delete(file);
+                    }
+                }
+            }
+        }
+        try (Stream<Path> left = Files.list(folder)) {
+            // A mount point cannot be deleted.
+            if (left.findAny().isEmpty() && !folder.toFile().delete()) {
+                System.err.println(folder + " stays, and is empty");
+            }
+        }
+    }
+
     Path identities() {
-        return folder.resolve("identities");
+        return new UpFolder(folder).identities();
     }
 
-    List<Path> identityFiles() throws IOException {
-        if (!Files.isDirectory(identities())) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(identities())) {
-            return files.filter(file -> file.toString().endsWith(".json"))
-                    .sorted()
-                    .toList();
-        }
+    List<Path> identityFiles() {
+        return new UpFolder(folder).identityFiles();
     }
 
     /** The token is not verified, so its subject must not choose the folder. */

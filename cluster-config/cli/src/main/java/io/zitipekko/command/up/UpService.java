@@ -13,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,11 +29,16 @@ import java.util.stream.Stream;
 record UpService(String script, boolean router) {
     static final String USER = "ziti-pekko-tunnel";
 
-    private static final String TUNNEL_UNIT = "ziti-pekko-tunnel.service";
-    private static final String ROUTER_UNIT = "ziti-pekko-up-router.service";
+    static final String TUNNEL_UNIT = "ziti-pekko-tunnel.service";
+    static final String ROUTER_UNIT = "ziti-pekko-up-router.service";
     private static final String PACKAGED_SCRIPT = "/usr/lib/ziti-pekko/bin/ziti-pekko";
 
-    private record Result(boolean ok, String output) {}
+    /** The unit reads it. Only root can, because it may hold the proxy's password. */
+    static final Path PROXY_FILE = Path.of("/etc/default/ziti-pekko-up-proxy");
+
+    private static final List<String> PROXY_VARIABLES = List.of("HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy");
+
+    record Result(boolean ok, String output) {}
 
     /** Refuses before anything is read or changed. Returns the script. */
     static String requirePossible() {
@@ -93,11 +100,24 @@ record UpService(String script, boolean router) {
         System.out.println(name() + " is running, and starts at boot.");
         System.out.println("  log     journalctl -u " + name());
         if (!router) {
-            System.out.println("  status  sudo " + Launcher.typed() + " tunnel status");
+            System.out.println("  status  " + Launcher.typed() + " status");
         }
     }
 
+    /** The proxy of this command, so that the service takes the way by which it has enrolled. */
+    static String proxySettings(Map<String, String> environment) {
+        return PROXY_VARIABLES.stream()
+                .filter(environment::containsKey)
+                .map(name ->
+                        name + "=\"" + environment.getOrDefault(name, "").replaceAll("[\"\\\\$`]", "\\\\$0") + "\"\n")
+                .collect(Collectors.joining());
+    }
+
     private void writeFiles() throws IOException {
+        String proxy = proxySettings(System.getenv());
+        if (!proxy.isEmpty()) {
+            PkiFolder.write(PROXY_FILE, proxy, "rw-------");
+        }
         if (router || !script.equals(PACKAGED_SCRIPT)) {
             PkiFolder.write(Path.of("/etc/systemd/system", name()), unit(), "rw-r--r--");
         }
@@ -153,23 +173,28 @@ record UpService(String script, boolean router) {
         }
     }
 
-    /** With the environment of the unit, and none of root's. */
+    /** With the environment of the unit, and of root's only the proxy. */
     private List<String> asUser(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("runuser", "-u", USER, "--", "env", "-i", "PATH=/usr/bin:/bin"));
+        List<String> command = new ArrayList<>(List.of("runuser", "-u", USER, "--", "env"));
+        // By name, so that the proxy's password stays out of the arguments.
+        System.getenv().keySet().stream()
+                .filter(name -> !PROXY_VARIABLES.contains(name))
+                .forEach(name -> command.add("--unset=" + name));
+        command.add("PATH=/usr/bin:/bin");
         command.addAll(environment());
         command.add(script);
         command.addAll(List.of(arguments));
         return command;
     }
 
-    private static void require(String... command) throws IOException {
+    static void require(String... command) throws IOException {
         Result result = run("", List.of(command));
         if (!result.ok()) {
             throw new CommandFailure("'" + String.join(" ", command) + "' failed: " + result.output());
         }
     }
 
-    private static Result run(String input, List<String> command) throws IOException {
+    static Result run(String input, List<String> command) throws IOException {
         // After 'su', the PATH lacks the folders of useradd and runuser.
         List<String> words = new ArrayList<>(List.of("env", "PATH=" + System.getenv("PATH") + ":/usr/sbin:/sbin"));
         words.addAll(command);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.command.local.StatusText;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -24,10 +25,12 @@ class StatusTextTest {
                                     List.of("a.ziti", "b.ziti", "c.ziti", "d.ziti"),
                                     List.of("80"),
                                     List.of(),
-                                    i == 1_999 ? "a bad config" : ""))
+                                    i == 1_999 ? "a bad config" : "",
+                                    false))
                             .toList(),
                     List.of(),
                     List.of("web7"))),
+            List.of(),
             new TunnelStatus.Counters(1, 2, 3, 4, 5, 6),
             List.of());
 
@@ -53,7 +56,7 @@ class StatusTextTest {
                 .contains("and 1980 more", "1 open, 2 dialed, 3 hosted, 4 refused (5 by a limit)", "6 dropped")
                 .doesNotContain("\033");
         assertThat(text(20).lines()).hasSizeLessThan(35);
-        assertThat(ServiceSummary.of(STATUS)).hasLineCount(12).doesNotContain("\033");
+        assertThat(ServiceSummary.of(STATUS.identities())).hasLineCount(12).doesNotContain("\033");
     }
 
     @Test

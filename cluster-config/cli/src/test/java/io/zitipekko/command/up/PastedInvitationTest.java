@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jose.util.Base64URL;
+import io.zitipekko.command.local.UpFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -48,13 +49,13 @@ class PastedInvitationTest {
 
     @Test
     void theStateDirectoryDependsOnWhoRunsTheCommand() {
-        assertThat(UpHome.usual(Map.of("STATE_DIRECTORY", "/var/lib/a:/var/lib/b"), "root")
-                        .folder())
+        assertThat(UpFolder.usual(Map.of("STATE_DIRECTORY", "/var/lib/a:/var/lib/b"), "root")
+                        .path())
                 .hasToString("/var/lib/a");
-        assertThat(UpHome.usual(Map.of("HOME", "/home/joe"), "root").folder()).hasToString("/var/lib/ziti-pekko-up");
-        assertThat(UpHome.usual(Map.of("HOME", "/home/joe"), "joe").folder())
+        assertThat(UpFolder.usual(Map.of("HOME", "/home/joe"), "root").path()).hasToString("/var/lib/ziti-pekko-up");
+        assertThat(UpFolder.usual(Map.of("HOME", "/home/joe"), "joe").path())
                 .hasToString("/home/joe/.local/state/ziti-pekko");
-        assertThat(UpHome.usual(Map.of("XDG_STATE_HOME", "/state"), "joe").folder())
+        assertThat(UpFolder.usual(Map.of("XDG_STATE_HOME", "/state"), "joe").path())
                 .hasToString("/state/ziti-pekko");
     }
 }

@@ -168,7 +168,7 @@ public record AgentFolder(Path path, long pid, String nodeId) {
     }
 
     /** The user of this process, as files name it. */
-    private static UserPrincipal user() throws IOException {
+    static UserPrincipal user() throws IOException {
         Path own = Files.createTempFile("ziti-user-", "");
         try {
             return Files.getOwner(own);

@@ -81,27 +81,13 @@ public final class AgentProcess {
         return running(ProcessSocket.folder(), Optional.empty(), timeout);
     }
 
-    /**
-     * The tunnelers that this user may ask, including the service.
-     *
-     * @throws NodeException if there is none
-     */
+    /** The tunnelers that this user may ask, including the service. */
     public static List<AgentProcess> tunnelers(Optional<Long> pid, Duration timeout) {
-        Path service = ProcessSocket.SERVICE_FOLDER;
-        List<AgentProcess> found = Stream.of(service, ProcessSocket.folder())
+        return Stream.of(ProcessSocket.SERVICE_FOLDER, ProcessSocket.folder())
                 .filter(Files::isReadable)
                 .flatMap(folder -> running(folder, pid, timeout).stream())
                 .filter(process -> process.info.type().equals(ProcessSocket.TUNNELER))
                 .toList();
-        if (found.isEmpty()) {
-            throw new NodeException(
-                    Files.exists(service) && !Files.isReadable(service)
-                            ? "only root and the group ziti-pekko-tunnel may ask the tunneler's service: use sudo"
-                            : "no running tunneler found"
-                                    + pid.map(id -> " with process id " + id).orElse("")
-                                    + ": start one with 'up' or 'tunnel', or use sudo if another user runs it");
-        }
-        return found;
     }
 
     private static List<AgentProcess> running(Path folder, Optional<Long> wanted, Duration timeout) {

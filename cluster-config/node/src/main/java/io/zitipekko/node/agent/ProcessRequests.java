@@ -61,7 +61,7 @@ record ProcessRequests(ProcessInfo info, MemberCalls members, Supplier<String> s
         }
     }
 
-    private static ByteBuffer read(SocketChannel from, int length) throws IOException {
+    static ByteBuffer read(SocketChannel from, int length) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
             if (from.read(bytes) < 0) {
@@ -72,7 +72,7 @@ record ProcessRequests(ProcessInfo info, MemberCalls members, Supplier<String> s
         return bytes.flip();
     }
 
-    private static void write(SocketChannel to, String text) throws IOException {
+    static void write(SocketChannel to, String text) throws IOException {
         ProcessSocket.write(to, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -55,7 +56,7 @@ public final class ProcessSocket implements AutoCloseable {
     static final byte TUNNEL_STATUS = 0x70;
 
     static final String TUNNELER = "tunneler";
-    /** The runtime directory of the tunneler's unit, which its group may enter. */
+    /** The runtime directory of the tunneler's unit. */
     static final Path SERVICE_FOLDER = Path.of("/run/ziti-pekko-tunnel");
 
     static final byte ANY = 0;
@@ -67,26 +68,48 @@ public final class ProcessSocket implements AutoCloseable {
     /** The start of the answer to {@link #SET_LOG_LEVEL}, as in OpenZiti. */
     static final String LOG_LEVEL_SET = "log level set";
 
-    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
+    static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
     private static final int MOST_REQUESTS = 16;
     private static final long ACCEPT_AGAIN_NANOS = 1_000_000_000;
     /** A new member may take some minutes to get the whole log. */
-    private static final Executor TOO_LATE = CompletableFuture.delayedExecutor(10, TimeUnit.MINUTES);
+    private static final Duration LONGEST_REQUEST = Duration.ofMinutes(10);
     /** Whether a node of this process has the socket. A process with several nodes answers for the first one. */
     private static final AtomicBoolean TAKEN = new AtomicBoolean();
 
     private final ServerSocketChannel socket;
     private final Path file;
-    private final ProcessRequests requests;
+    private final Requests requests;
+    private final Executor tooLate;
+    private final Runnable closed;
     private final Set<PosixFilePermission> mode;
     private final Semaphore places = new Semaphore(MOST_REQUESTS);
 
-    private ProcessSocket(Path file, ProcessInfo info, MemberCalls members, Supplier<String> status)
+    /** Reads and answers the request of one connection. Blocks. */
+    interface Requests {
+        void answer(SocketChannel request) throws IOException;
+    }
+
+    private ProcessSocket(
+            Path file, Set<PosixFilePermission> mode, Requests requests, Duration longest, Runnable closed)
             throws IOException {
-        this.mode = file.startsWith(SERVICE_FOLDER) ? PosixFilePermissions.fromString("rwxrwx---") : OWNER_ONLY;
+        this.mode = mode;
         this.socket = bind(file, mode);
         this.file = file;
-        this.requests = new ProcessRequests(info, members, status);
+        this.requests = requests;
+        this.tooLate = CompletableFuture.delayedExecutor(longest.toMillis(), TimeUnit.MILLISECONDS);
+        this.closed = closed;
+    }
+
+    /** @param longest after this time a request loses its connection */
+    static ProcessSocket listen(
+            Path file, Set<PosixFilePermission> mode, Requests requests, Duration longest, Runnable closed)
+            throws IOException {
+        ProcessSocket opened = new ProcessSocket(file, mode, requests, longest, closed);
+        // A process that is told to end does not wait for close().
+        file.toFile().deleteOnExit();
+        thread(opened::accept, "ziti-agent").start();
+        keepLater(opened);
+        return opened;
     }
 
     /**
@@ -115,12 +138,12 @@ public final class ProcessSocket implements AutoCloseable {
         Path folder = SERVICE_FOLDER.toString().equals(System.getenv("RUNTIME_DIRECTORY")) ? SERVICE_FOLDER : folder();
         Path file = folder.resolve("gops-agent." + ProcessHandle.current().pid() + ".sock");
         try {
-            ProcessSocket opened = new ProcessSocket(file, info, members, status);
-            // A process that is told to end does not wait for close().
-            file.toFile().deleteOnExit();
-            thread(opened::accept, "ziti-agent").start();
-            keepLater(opened);
-            return Optional.of(opened);
+            return Optional.of(listen(
+                    file,
+                    file.startsWith(SERVICE_FOLDER) ? PosixFilePermissions.fromString("rwxrwx---") : OWNER_ONLY,
+                    new ProcessRequests(info, members, status)::answer,
+                    LONGEST_REQUEST,
+                    () -> TAKEN.set(false)));
         } catch (IOException | UnsupportedOperationException e) {
             TAKEN.set(false);
             LOG.warn(
@@ -199,7 +222,7 @@ public final class ProcessSocket implements AutoCloseable {
     }
 
     private void answer(SocketChannel request) {
-        TOO_LATE.execute(() -> close(request));
+        tooLate.execute(() -> close(request));
         try (request) {
             requests.answer(request);
         } catch (IOException e) {
@@ -235,7 +258,7 @@ public final class ProcessSocket implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("{} cannot be removed: {}", file, Explanation.of(e));
         } finally {
-            TAKEN.set(false);
+            closed.run();
         }
     }
 }

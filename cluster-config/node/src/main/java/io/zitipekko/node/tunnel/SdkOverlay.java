@@ -15,11 +15,13 @@ import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.actors.tunneler.overlay.Terminator;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.auth.ServiceDetail;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.OutgoingConnection;
 import io.zitipekko.sdk.watch.IdentityDetail;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import java.util.Collection;
@@ -35,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
@@ -70,7 +73,18 @@ public final class SdkOverlay implements Overlay {
         this.system = system;
         this.ziti = ziti;
         this.named = named;
-        TunnelerView.of(ziti).onPeers(peers -> nodes = Set.copyOf(peers));
+        TunnelerView.of(ziti).onPeers(peers -> nodes = withProxies(peers));
+    }
+
+    /** A service may include the address of the HTTP proxy, which leads to these peers. */
+    private static Set<TransportAddress> withProxies(Set<TransportAddress> peers) {
+        HttpProxy.Choice choice = HttpProxy.Choice.ofTheJvm();
+        return Stream.concat(
+                        peers.stream(),
+                        peers.stream()
+                                .flatMap(peer -> choice.to(peer.host(), peer.port()).stream())
+                                .map(proxy -> TransportAddress.tls(proxy.host(), proxy.port())))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Has all services of the identity with their configs, and follows their changes. */
@@ -159,6 +173,16 @@ public final class SdkOverlay implements Overlay {
     @Override
     public Set<TransportAddress> nodes() {
         return nodes;
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> check() {
+        return TunnelerView.of(ziti).problem();
+    }
+
+    @Override
+    public String reason(Throwable failure) {
+        return ZitiException.reasonOf(failure);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.dial;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.config.PortRange;
 import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Service;
 import io.zitipekko.transport.address.AddressRange;
@@ -30,7 +31,12 @@ public final class DialTable {
     /** The ports are the leaves of a binary tree, whose nodes are numbered as in a heap. */
     private static final int LEAF = 1 << 16;
 
-    private record Domain(String name) {}
+    private record Domain(String name) {
+        @Override
+        public String toString() {
+            return "*." + name;
+        }
+    }
 
     /** @param order the service's place in the list */
     private record Rule(DialedService service, Intercept intercept, PortRange ports, int order) {
@@ -120,6 +126,38 @@ public final class DialTable {
     /** The service of this name, of the first identity that may dial one. */
     public Optional<DialedService> named(String service) {
         return Optional.ofNullable(byName.get(service));
+    }
+
+    /**
+     * Why services lose an address and its ports to another service only by their order, by their names. A more exact
+     * address or a smaller range wins on purpose, and is not listed.
+     */
+    public Map<String, String> hidden() {
+        Map<String, String> hidden = new HashMap<>();
+        rules.forEach((address, nodes) -> nodes.values().stream()
+                .filter(overlapping -> overlapping.size() > 1)
+                .forEach(overlapping -> {
+                    Map<List<?>, DialedService> winners = new HashMap<>();
+                    for (Rule rule : overlapping) {
+                        for (Protocol protocol : rule.intercept().protocols()) {
+                            DialedService winner = winners.computeIfAbsent(
+                                    List.of(
+                                            protocol,
+                                            rule.ports(),
+                                            rule.intercept().sources()),
+                                    key -> rule.service());
+                            if (!winner.service()
+                                    .id()
+                                    .equals(rule.service().service().id())) {
+                                hidden.putIfAbsent(
+                                        rule.service().name(),
+                                        "'" + winner.name() + "' hides it: both use " + protocol.text() + ":" + address
+                                                + ":" + rule.ports());
+                            }
+                        }
+                    }
+                }));
+        return hidden;
     }
 
     /** The service that intercepts this client. */

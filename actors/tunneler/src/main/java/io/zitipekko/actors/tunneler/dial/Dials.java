@@ -19,7 +19,6 @@ import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.RefusalLimiter;
 import io.zitipekko.transport.retry.LogOnce;
-import io.zitipekko.transport.text.Explanation;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,6 +79,8 @@ public final class Dials {
     /** Replaces the table. Only the engine calls it. */
     public synchronized void follow(DialTable next) {
         table = next;
+        counts.outgoing().forgetOld();
+        counts.incoming().forgetOld();
         Map<String, String> problems = new LinkedHashMap<>();
         next.services().forEach(service -> service.problem()
                 .ifPresent(reason -> problems.put("service " + service.name() + " cannot be intercepted", reason)));
@@ -158,9 +159,11 @@ public final class Dials {
             circuits.add(right, circuit);
             circuit.opened().whenComplete((opened, failure) -> {
                 if (failure == null) {
-                    counts.dialed();
+                    counts.dialed(name);
                 } else {
-                    tell(name, client, Explanation.of(failure));
+                    String reason = right.identity().reason(failure);
+                    counts.outgoing().failed(name, reason);
+                    tell(name, client, reason);
                 }
             });
             return circuit;

@@ -8,6 +8,7 @@ import io.zitipekko.actors.tunneler.overlay.Binding;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.Terminator;
+import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import java.util.Comparator;
 import java.util.List;
@@ -34,30 +35,37 @@ public final class HostedTerminators {
     final Map<Place, Hosted> all = new ConcurrentHashMap<>();
     volatile List<Unhosted> unhosted = List.of();
 
-    /** What this identity hosts and what it cannot, by name. */
-    public List<TunnelStatus.Hosted> status(Overlay identity) {
+    /**
+     * What this identity hosts and what it cannot, by name.
+     *
+     * @param connected whether the network serves the identity
+     */
+    public List<TunnelStatus.Hosted> status(Overlay identity, LastDials dials, boolean connected) {
         Stream<TunnelStatus.Hosted> hosted = all.entrySet().stream()
                 .filter(entry -> entry.getKey().identity().equals(identity))
                 .sorted(Comparator.comparingInt(entry -> entry.getKey().index()))
-                .map(entry -> status(entry.getValue()));
+                .map(entry -> status(entry.getValue(), dials, connected));
         Stream<TunnelStatus.Hosted> others = unhosted.stream()
                 .filter(service -> service.identity().equals(identity))
-                .map(service -> new TunnelStatus.Hosted(service.service(), "", "", 0, "", service.reason(), ""));
+                .map(service -> new TunnelStatus.Hosted(service.service(), "", "", 0, "", service.reason(), "", false));
         return Stream.concat(hosted, others)
                 .sorted(Comparator.comparing(TunnelStatus.Hosted::service))
                 .toList();
     }
 
-    private static TunnelStatus.Hosted status(Hosted hosted) {
+    private static TunnelStatus.Hosted status(Hosted hosted, LastDials dials, boolean connected) {
         Binding binding = hosted.now().binding();
+        String service = binding.service().name();
+        Optional<String> problem = hosted.terminator().problem().or(() -> dials.problem(service));
         return new TunnelStatus.Hosted(
-                binding.service().name(),
+                service,
                 binding.server(),
                 binding.instance(),
                 hosted.rank().cost(),
                 hosted.rank().precedence().text(),
-                hosted.terminator().problem().orElse(""),
-                hosted.failedCheck().orElse(""));
+                problem.orElse(""),
+                hosted.failedCheck().orElse(""),
+                connected && problem.isEmpty() && hosted.failedCheck().isEmpty() && dials.confirm(service));
     }
 
     /** The configs of all terminators. A front end that intercepts must leave their servers alone. */

@@ -16,6 +16,7 @@ import io.zitipekko.actors.tunneler.status.Counts;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
+import io.zitipekko.transport.dial.DialException;
 import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.transport.text.Explanation;
 import java.net.InetSocketAddress;
@@ -66,9 +67,12 @@ public final class ServerDialer {
         circuits.add(new OpenCircuits.Right(identity, service.id(), true), circuit);
         circuit.opened().whenComplete((opened, failure) -> {
             if (failure == null) {
-                counts.hosted();
+                counts.hosted(service.name());
             } else {
-                counts.refused(service.name(), "", Explanation.of(failure));
+                DialException unreachable = DialException.in(failure);
+                String reason = Explanation.of(unreachable == null ? failure : unreachable);
+                counts.incoming().failed(service.name(), reason);
+                counts.refused(service.name(), "", reason);
             }
         });
     }

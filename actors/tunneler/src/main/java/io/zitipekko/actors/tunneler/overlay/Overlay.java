@@ -1,7 +1,12 @@
 package io.zitipekko.actors.tunneler.overlay;
 
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.RefusalText;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
@@ -20,6 +25,16 @@ public interface Overlay {
 
     /** The controllers and routers that it connects to, as far as they are known now. Cheap. */
     Set<TransportAddress> nodes();
+
+    /** Asks the network whether it serves this identity now. Completes within seconds, with the reason if it does not. */
+    default CompletionStage<Optional<String>> check() {
+        return CompletableFuture.completedStage(Optional.empty());
+    }
+
+    /** Why a dial has failed, without what differs between equal failures. */
+    default String reason(Throwable failure) {
+        return RefusalText.reason(Explanation.of(failure));
+    }
 
     /**
      * Opens a circuit. Materialize the flow once, and at once. It fails if the circuit cannot be opened. The end of its

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.status;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts an engine's connections and flows, and keeps its last refusals. Thread-safe. */
@@ -19,16 +20,33 @@ public final class Counts {
     private final LongAdder dropped = new LongAdder();
     private final ArrayDeque<TunnelStatus.Refusal> refusals = new ArrayDeque<>();
 
+    private final LastDials outgoing;
+    private final LastDials incoming;
+
     public Counts(InstantSource clock) {
         this.clock = clock;
+        this.outgoing = new LastDials(clock);
+        this.incoming = new LastDials(clock);
     }
 
-    public void dialed() {
+    /** The dials of this machine's programs. */
+    public LastDials outgoing() {
+        return outgoing;
+    }
+
+    /** The connections to the servers of hosted services. */
+    public LastDials incoming() {
+        return incoming;
+    }
+
+    public void dialed(String service) {
         dialed.increment();
+        outgoing.succeeded(service);
     }
 
-    public void hosted() {
+    public void hosted(String service) {
         hosted.increment();
+        incoming.succeeded(service);
     }
 
     public void droppedDatagram() {
@@ -43,16 +61,21 @@ public final class Counts {
     /** See {@link TunnelStatus.Refusal}. */
     public synchronized void refused(String service, String client, String reason) {
         refused.increment();
-        String text = reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) : reason;
-        TunnelStatus.Refusal last = refusals.peekLast();
-        long before =
-                last != null && last.service().equals(service) && last.reason().equals(text)
-                        ? refusals.removeLast().count()
-                        : 0;
+        String text = shortened(reason);
+        Optional<TunnelStatus.Refusal> equal = refusals.stream()
+                .filter(known ->
+                        known.service().equals(service) && known.reason().equals(text))
+                .findAny();
+        equal.ifPresent(refusals::remove);
+        long before = equal.map(TunnelStatus.Refusal::count).orElse(0L);
         refusals.add(new TunnelStatus.Refusal(clock.instant(), service, client, text, before + 1));
         if (refusals.size() > KEPT_REFUSALS) {
             refusals.remove();
         }
+    }
+
+    static String shortened(String reason) {
+        return reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) : reason;
     }
 
     public TunnelStatus.Counters counters(long open) {

@@ -7,9 +7,11 @@ import java.util.List;
  * The engine at one moment. A text is empty where there is nothing to say. Texts come from configs and peers, so
  * escape them for a terminal.
  *
+ * @param problems those of this machine that concern no single service
  * @param refusals the last ones, the newest last
  */
-public record TunnelStatus(List<Identity> identities, Counters counters, List<Refusal> refusals) {
+public record TunnelStatus(
+        List<Identity> identities, List<String> problems, Counters counters, List<Refusal> refusals) {
     /**
      * @param key tells it from the others: its file, for example
      * @param problem why it can use no service
@@ -24,7 +26,8 @@ public record TunnelStatus(List<Identity> identities, Counters counters, List<Re
      * @param addresses the intercepted names, wildcards and networks
      * @param ports the intercepted port ranges
      * @param listening the local ports that lead to it
-     * @param problem why it is not intercepted, or lacks a port
+     * @param problem why programs cannot reach it, or why its last dial failed
+     * @param confirmed whether a recent dial succeeded, and nothing speaks against the next one
      */
     public record Dialed(
             String service,
@@ -32,13 +35,15 @@ public record TunnelStatus(List<Identity> identities, Counters counters, List<Re
             List<String> addresses,
             List<String> ports,
             List<String> listening,
-            String problem) {}
+            String problem,
+            boolean confirmed) {}
 
     /**
      * A terminator, or a service that an identity may bind and that has none.
      *
-     * @param problem why no client can reach it
+     * @param problem why no client can reach it, or why the last connection to its server failed
      * @param failedCheck the reason of a health check that fails
+     * @param confirmed as for a dialed service
      */
     public record Hosted(
             String service,
@@ -47,7 +52,8 @@ public record TunnelStatus(List<Identity> identities, Counters counters, List<Re
             int cost,
             String precedence,
             String problem,
-            String failedCheck) {}
+            String failedCheck,
+            boolean confirmed) {}
 
     /**
      * @param open TCP connections and UDP flows, dialed or hosted, including those that are being opened
@@ -61,7 +67,7 @@ public record TunnelStatus(List<Identity> identities, Counters counters, List<Re
      *
      * @param service empty if none has the address
      * @param client the program and what it has dialed; empty on the hosting side
-     * @param count how often it happened in a row, perhaps to other clients
+     * @param count how often it happened, perhaps to other clients
      */
     public record Refusal(Instant time, String service, String client, String reason, long count) {}
 }

@@ -1,11 +1,14 @@
 package io.zitipekko.command.edge.diagnosis;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.dial.DialOptions;
 import io.zitipekko.sdk.dial.RouteTrace;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.util.ByteString;
 import picocli.CommandLine.Option;
@@ -24,6 +27,12 @@ final class DialChoice {
             paramLabel = "[udp:]HOST:PORT",
             description = "Address to dial, if the service has several (default: the first of its intercept.v1).")
     String address = "";
+
+    static DialChoice of(String address) {
+        DialChoice choice = new DialChoice();
+        choice.address = address;
+        return choice;
+    }
 
     /** The path of the operation that explains this dial. */
     String explain(String service, boolean trial) {
@@ -50,5 +59,10 @@ final class DialChoice {
                             ByteString.fromString(appData.isEmpty() ? "" : appData.toString()));
                     return ziti.trace(service, instance.isEmpty() ? options : options.withInstance(instance));
                 });
+    }
+
+    /** Empty if no tunneler runs. It makes only dials that a program could make, so none for a chosen instance. */
+    Optional<JsonNode> atTunneler(LocalTunneler.Request request, String service) {
+        return instance.isEmpty() ? LocalTunneler.ask(request, service, address) : Optional.empty();
     }
 }

@@ -1,24 +1,21 @@
 package io.zitipekko.command.edge.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Launcher;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.edge.login.SavedLogin;
-import io.zitipekko.command.run.Foreground;
+import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.management.ManagementClient;
-import io.zitipekko.sdk.ZitiException;
-import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,11 +27,13 @@ import picocli.CommandLine.Parameters;
         name = "explain",
         description = "Find out why an identity cannot dial a service, and how to fix it.",
         customSynopsis = {
-            "${COMMAND-FULL-NAME} [OPTIONS] IDENTITY SERVICE",
+            "${COMMAND-FULL-NAME} [OPTIONS] SERVICE",
+            "   or: ${COMMAND-FULL-NAME} [OPTIONS] IDENTITY SERVICE",
             "   or: ${COMMAND-FULL-NAME} [OPTIONS] -i FILE SERVICE"
         },
         footer = {
             "",
+            "Where 'up' has run, the service alone is enough, and this machine is checked, too. An administrator names any identity.",
             "The host gets a trial connection without data. Exits with 0 if every step holds, 1 at a fault, and 3 if a step"
                     + " cannot be checked."
         })
@@ -45,7 +44,7 @@ public final class ExplainCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..2",
             paramLabel = "NAME",
-            description = "The identity and the service, by name or id. With -i, only the service.")
+            description = "The identity and the service, by name or id, or only the service.")
     List<String> names = List.of();
 
     @Option(
@@ -64,16 +63,11 @@ public final class ExplainCommand implements Callable<Integer> {
     @Mixin
     CredentialOptions credentials = new CredentialOptions();
 
+    private boolean administrator;
+
     @Override
     public Integer call() {
-        if (names.size() != (file == null ? 2 : 1)) {
-            throw new CommandFailure("expected: explain IDENTITY SERVICE, or explain -i FILE SERVICE");
-        }
-        JsonNode answer = file == null
-                ? SavedLogin.load()
-                        .client()
-                        .get(choice.explain(names.get(1), true) + "&identity=" + DialChoice.encoded(names.get(0)))
-                : askAsUser(file, names.get(0));
+        JsonNode answer = ask().json();
         if (json.isRequested()) {
             json.printData(answer);
         } else {
@@ -86,33 +80,70 @@ public final class ExplainCommand implements Callable<Integer> {
         };
     }
 
-    /** Dials first: that reports this device's posture, and shows whether this machine reaches a router. */
-    private JsonNode askAsUser(Path identity, String service) {
-        return Applications.once(identity, credentials, ziti -> {
-            CompletionStage<ArrayNode> dialed = choice.dial(ziti, service)
-                    .thenCompose(
-                            trace -> ConnectionTable.of(ziti, trace).whenComplete((rows, failure) -> trace.close()));
-            Optional<String> refusal = Foreground.await(dialed.handle((connection, failure) ->
-                    Optional.ofNullable(failure).map(cause -> Explanation.of(ZitiException.unwrapped(cause)))));
-            ObjectNode answer = ManagementClient.object(Foreground.await(ziti.get(choice.explain(service, true))));
-            if (refusal.isEmpty()) {
-                answer.set("connections", Foreground.await(dialed));
-            } else if (!answer.path("result").asText().equals("failed") && !needsAddress(answer)) {
-                answer.put("result", "failed")
-                        .withArray("steps")
-                        .addObject()
-                        .put("step", "dial")
-                        .put("result", "failed")
-                        .put("text", refusal.get());
+    private Steps ask() {
+        String service = names.get(names.size() - 1);
+        if (file != null) {
+            if (names.size() > 1) {
+                throw new CommandFailure("expected: explain IDENTITY SERVICE, or explain -i FILE SERVICE");
             }
-            return answer;
-        });
+            return asUser(
+                    file,
+                    service,
+                    UpIdentity.readable()
+                            .filter(file.toAbsolutePath().normalize()::equals)
+                            .isPresent());
+        }
+        if (names.size() > 1 && (SavedLogin.isChosen() || !UpIdentity.exists())) {
+            return asAdministrator(names.get(0), service);
+        }
+        if (!UpIdentity.exists()) {
+            throw new CommandFailure(
+                    "'up' has not run on this machine: name an identity, as in 'explain IDENTITY SERVICE', or add -i FILE");
+        }
+        Steps own = onThisMachine(service);
+        String identity = own.json().path("identity").asText();
+        if (names.size() > 1 && !identity.isEmpty() && !identity.equals(names.get(0))) {
+            throw new CommandFailure("this machine dials as '" + Terminal.text(identity)
+                    + "': leave out the identity, or ask about '" + Terminal.text(names.get(0)) + "' on the server");
+        }
+        return own;
     }
 
-    /** Without an address the host must refuse, which is no fault. */
-    private static boolean needsAddress(JsonNode answer) {
-        JsonNode steps = answer.path("steps");
-        return steps.path(steps.size() - 1).path("details").has("needs");
+    private Steps asAdministrator(String identity, String service) {
+        administrator = true;
+        return new Steps(ManagementClient.object(SavedLogin.load()
+                        .client()
+                        .get(choice.explain(service, true) + "&identity=" + DialChoice.encoded(identity))))
+                .unchecked("the resolver and firewall of its machine. There, '" + ProgramName.typed() + " explain "
+                        + Launcher.quoted(service) + "' checks them.");
+    }
+
+    private Steps onThisMachine(String service) {
+        return choice.atTunneler(LocalTunneler.Request.EXPLAIN, service)
+                .map(answer -> new Steps(ManagementClient.object(answer)))
+                .orElseGet(
+                        () -> choice.instance.isEmpty() && UpIdentity.readable().isEmpty()
+                                ? Steps.none("", service).after(withoutTunneler(service))
+                                : asUser(UpIdentity.file(), service, true));
+    }
+
+    private static JsonNode withoutTunneler(String service) {
+        return Steps.none("", service)
+                .failed("tunneler", UpIdentity.notRunning(), "Start the tunneler.")
+                .json();
+    }
+
+    /** @param ofUp whether programs depend on the tunneler. Another identity may be that of an application with the SDK */
+    private Steps asUser(Path identity, String service, boolean ofUp) {
+        Steps steps = Applications.once(
+                identity, credentials, ziti -> new TrialDial(ziti, service, choice).explain(outcome -> {}));
+        Optional<JsonNode> machine = LocalTunneler.ask(LocalTunneler.Request.MACHINE, service, choice.address)
+                .filter(found -> !found.path("steps").isEmpty());
+        if (machine.isPresent()
+                || ofUp && LocalTunneler.ask(LocalTunneler.Request.ABOUT).isEmpty()) {
+            return steps.after(machine.orElseGet(() -> withoutTunneler(service)));
+        }
+        return steps.unchecked("whether other programs reach it. No tunneler intercepts it on this machine.");
     }
 
     private void print(JsonNode answer) {
@@ -130,17 +161,20 @@ public final class ExplainCommand implements Callable<Integer> {
             }
         }
         ConnectionTable.print(List.of(answer.path("connections")));
-        String identity = "'" + Terminal.text(answer.path("identity")) + "'";
+        String name = Terminal.text(answer.path("identity"));
+        String identity = name.isEmpty() ? "this machine" : "'" + name + "'";
         String service = "'" + Terminal.text(answer.path("service")) + "'";
         System.out.println();
         if (worst == null) {
             System.out.println(identity + " can dial " + service + ".");
+            answer.path("unchecked").forEach(text -> System.out.println("Unchecked: " + Terminal.text(text)));
             return;
         }
         boolean failed = worst.path("result").asText().equals("failed");
-        String advice = file != null && failed
-                ? "An administrator learns more from '" + ProgramName.typed() + " explain IDENTITY SERVICE'."
-                : Terminal.text(worst.path("advice"));
+        String advice =
+                !administrator && failed && worst.path("advice").asText().isEmpty()
+                        ? "An administrator learns more from '" + ProgramName.typed() + " explain IDENTITY SERVICE'."
+                        : Terminal.text(worst.path("advice"));
         System.out.println(((failed ? identity + " cannot dial " : "It is not certain that " + identity + " can dial ")
                         + service + ". " + advice)
                 .strip());

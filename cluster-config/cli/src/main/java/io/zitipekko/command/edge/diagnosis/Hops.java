@@ -11,6 +11,7 @@ import io.zitipekko.sdk.dial.RouteTrace;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.ObjIntConsumer;
 
@@ -51,13 +52,20 @@ final class Hops {
         return hop.type().equals("forwarder");
     }
 
-    /** An identity learns only the names of the routers that it may use. The saved login may know the others. */
     static String routerName(ZitiContext ziti, String id) {
+        return ownRouterName(ziti, id).orElseGet(() -> routerName(id));
+    }
+
+    /** An identity learns only the names of the routers that it may use. */
+    static Optional<String> ownRouterName(ZitiContext ziti, String id) {
         String filter = "id=" + ManagementClient.quoted(id);
         JsonNode own = Foreground.await(ziti.get("current-identity/edge-routers?filter=" + DialChoice.encoded(filter)));
-        if (!own.isEmpty()) {
-            return own.path(0).path("name").asText(id);
-        }
+        return Optional.ofNullable(own.path(0).path("name").textValue());
+    }
+
+    /** The saved login may know the others. */
+    static String routerName(String id) {
+        String filter = "id=" + ManagementClient.quoted(id);
         try {
             return SavedLogin.load()
                     .client()

@@ -6,13 +6,11 @@ import io.zitipekko.command.Table;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.edge.login.SavedLogin;
-import io.zitipekko.command.run.Foreground;
-import io.zitipekko.sdk.ZitiContext;
-import io.zitipekko.sdk.dial.RouteTrace;
+import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.transport.text.ProgramName;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +25,10 @@ import picocli.CommandLine.Parameters;
         description = "Show the path to a service, with the time of each hop and the TLS of each connection.",
         footer = {
             "",
-            "With -i, it dials the service and measures the round trip to each hop. Without, it shows an administrator the"
-                    + " path from each router, with the latency of each link."
+            "It dials as the identity of 'up' or -i, and measures the round trip to each hop. An administrator who is"
+                    + " logged in sees the path from each router instead, with the latency of each link."
         })
 public final class PingCommand implements Callable<Integer> {
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     @Parameters(paramLabel = "SERVICE", description = "Name of the service.")
     String service = "";
@@ -52,38 +48,34 @@ public final class PingCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return file == null ? paths() : Applications.once(file, credentials, this::measure);
+        if (file != null) {
+            return print(measure(file));
+        }
+        if (SavedLogin.isChosen() || !UpIdentity.exists()) {
+            return paths();
+        }
+        return print(
+                choice.atTunneler(LocalTunneler.Request.PING, service).orElseGet(() -> measure(UpIdentity.file())));
     }
 
-    private int measure(ZitiContext ziti) {
-        List<RouteTrace.Hop> hops = new ArrayList<>();
-        JsonNode connections;
-        try (RouteTrace trace = Foreground.await(choice.dial(ziti, service))) {
-            // The first round would also measure the loading of classes.
-            Hops.walk(trace, 1, 2, TIMEOUT, (hop, number) -> {});
-            // Hop 1 is the circuit's near end, in the same router as hop 2.
-            Hops.walk(trace, 2, Hops.MOST, TIMEOUT, (hop, number) -> hops.add(hop));
-            connections = Foreground.await(ConnectionTable.of(ziti, trace));
-        } catch (CommandFailure e) {
-            throw new CommandFailure(
-                    Terminal.text(String.valueOf(e.getMessage())) + ": '" + ProgramName.typed()
-                            + " explain' finds the cause",
-                    e);
-        }
+    private JsonNode measure(Path identity) {
+        return Applications.once(identity, credentials, ziti -> new TrialDial(ziti, service, choice).ping());
+    }
+
+    private static int print(JsonNode measured) {
         Table table = new Table("HOP", "ROUND TRIP");
-        for (int i = 0; i < hops.size(); i++) {
-            RouteTrace.Hop hop = hops.get(i);
-            String time = hop.error().isEmpty() ? Terminal.millis(hop.time()) : Terminal.text(hop.error());
-            if (Hops.isRouter(hop)) {
-                table.add("router " + Terminal.text(Hops.routerName(ziti, hop.id())), time);
-            } else if (i == hops.size() - 1) {
-                table.add(hop.type().isEmpty() ? "next hop" : "host of " + service, time);
-            }
+        for (JsonNode hop : measured.path("hops")) {
+            String name = hop.has("end")
+                    ? hop.path("end").asText()
+                    : "router "
+                            + (hop.hasNonNull("router")
+                                    ? hop.path("router").asText()
+                                    : Hops.routerName(hop.path("routerId").asText()));
+            table.add(Terminal.text(name), Terminal.text(hop.path("time")));
         }
         table.print(System.out);
-        ConnectionTable.print(List.of(connections));
-        // Some SDKs never answer as hosts, so the circuit's far end is enough.
-        return hops.stream().anyMatch(hop -> !Hops.isRouter(hop) && hop.error().isEmpty()) ? 0 : 1;
+        ConnectionTable.print(List.of(measured.path("connections")));
+        return measured.path("reached").asBoolean() ? 0 : 1;
     }
 
     private int paths() {

@@ -1,10 +1,19 @@
 package io.zitipekko.command.edge.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.StatusText;
+import io.zitipekko.command.local.UpIdentity;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.transport.text.ProgramName;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,8 +22,8 @@ import picocli.CommandLine.Option;
 /** {@code status}: what is unhealthy, on one screen. */
 @Command(
         name = "status",
-        description = "Show what is unhealthy: controllers, routers, services without a host, expiring certificates.",
-        footer = {"", "Exits with 0 if the network is healthy, otherwise with 1."})
+        description = "Show what is unhealthy: this machine's tunneler and, for an administrator, the network.",
+        footer = {"", "Exits with 1 if it finds a problem."})
 public final class StatusCommand implements Callable<Integer> {
 
     @Option(
@@ -28,14 +37,32 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode health = SavedLogin.load().client().get("diagnosis/status?limit=" + limit);
+        Optional<JsonNode> tunneler = LocalTunneler.ask(LocalTunneler.Request.STATUS);
+        boolean administrator = SavedLogin.isChosen() || !UpIdentity.exists();
+        if (!administrator && tunneler.isEmpty()) {
+            throw new CommandFailure(UpIdentity.notRunning());
+        }
+        // First, because it also has something to say when no controller is reachable.
+        if (!json.isRequested() && tunneler.isPresent()) {
+            new StatusText(tunneler.get(), StatusText.ROWS, System.out).print();
+            System.out.print(administrator ? System.lineSeparator() : "");
+        }
+        ObjectNode health = administrator
+                ? ManagementClient.object(SavedLogin.load().client().get("diagnosis/status?limit=" + limit))
+                : JsonNodeFactory.instance.objectNode().put("healthy", true);
+        boolean healthy = health.path("healthy").asBoolean()
+                && tunneler.map(StatusText::isHealthy).orElse(true);
         if (json.isRequested()) {
-            json.printData(health);
-        } else {
+            tunneler.ifPresent(status -> health.set("tunneler", status));
+            json.printData(health.put("healthy", healthy));
+        } else if (administrator) {
             List.of("controllers", "routers", "services", "certificates")
                     .forEach(kind -> print(kind, health.path(kind)));
+            System.out.println(
+                    "Unchecked: clients, and servers that no recent dial through this controller has tried. '"
+                            + ProgramName.typed() + " explain IDENTITY SERVICE' tries one.");
         }
-        return health.path("healthy").asBoolean() ? 0 : 1;
+        return healthy ? 0 : 1;
     }
 
     private static void print(String kind, JsonNode section) {

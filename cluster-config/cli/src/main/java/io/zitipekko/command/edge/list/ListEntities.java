@@ -1,6 +1,7 @@
 package io.zitipekko.command.edge.list;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Progress;
@@ -10,6 +11,8 @@ import io.zitipekko.command.edge.Choice;
 import io.zitipekko.command.edge.EntityKind;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.local.OwnServices;
+import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.management.ManagementClient;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +43,7 @@ public abstract class ListEntities implements Runnable {
     @Command(
             name = "list",
             aliases = "ls",
-            description = "List entities, e.g. identities, services, edge-routers.",
+            description = "List identities, services, routers or other entities.",
             customSynopsis = {
                 "${COMMAND-FULL-NAME} [OPTIONS] TYPE [FILTER]",
                 "   or: ${COMMAND-FULL-NAME} [OPTIONS] TYPE RELATED NAME [FILTER]"
@@ -97,8 +100,12 @@ public abstract class ListEntities implements Runnable {
         @Override
         public void run() {
             requireList(filter, owner, ownFilter);
-            RefreshingLogin login = new RefreshingLogin(SavedLogin.load());
             EntityKind kind = EntityKind.of(type);
+            if (kind.collection().equals("services") && !SavedLogin.isChosen() && UpIdentity.exists()) {
+                listOwnServices();
+                return;
+            }
+            RefreshingLogin login = new RefreshingLogin(SavedLogin.load());
             StringBuilder query = new StringBuilder(Lookups.parameter("roleSemantic", semantic));
             roles.forEach(role -> query.append(Lookups.parameter("roleFilter", role)));
             configTypes.forEach(each -> query.append(Lookups.parameter("configTypes", each)));
@@ -111,6 +118,20 @@ public abstract class ListEntities implements Runnable {
                 String id = kind.api(login.get()).resolve(kind.collection(), owner);
                 EntityKind related = new EntityKind(kind.collection() + "/" + id + "/" + filter, kind.fabric());
                 list(login, related, ownFilter, query.toString(), "");
+            }
+        }
+
+        private void listOwnServices() {
+            if (!filter.isEmpty() || !roles.isEmpty() || !identity.isEmpty()) {
+                throw new CommandFailure(
+                        "a filter needs an administrator's login: leave it out to see your own services");
+            }
+            JsonNode services = OwnServices.list();
+            if (json.isRequested()) {
+                System.out.println(
+                        JsonOutput.text(JsonNodeFactory.instance.objectNode().set("data", services)));
+            } else {
+                output.print(OwnServices.table(services));
             }
         }
     }

@@ -1,6 +1,7 @@
-package io.zitipekko.command.tunnel;
+package io.zitipekko.command.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TerminalText;
 import java.io.PrintStream;
@@ -13,19 +14,36 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * The JSON of a {@link StatusSocket}, for a terminal.
+ * The JSON of a tunneler's status, for a terminal.
  *
  * @param limit rows of each table; the largest int also lifts the limit on values in a cell
  */
-record StatusText(JsonNode status, int limit, PrintStream out) {
+public record StatusText(JsonNode status, int limit, PrintStream out) {
+    /** The usual limit. */
+    public static final int ROWS = 20;
+
+    private static final String OK = "ok";
+    private static final String UNCHECKED = "unchecked";
+
     private static final int MAX_VALUES = 3;
 
-    void print() {
+    /** Whether the tunneler knows of no problem. */
+    public static boolean isHealthy(JsonNode status) {
+        return status.path("problems").isEmpty()
+                && each(status.path("identities"))
+                        .flatMap(identity -> Stream.of(
+                                Stream.of(identity), each(identity.path("dialed")), each(identity.path("hosted"))))
+                        .flatMap(Function.identity())
+                        .allMatch(row -> problem(row).isEmpty());
+    }
+
+    public void print() {
+        out.println("tunneler, process " + status.path("pid").asLong());
         table(
                 List.of("IDENTITY", "FILE", "STATE"),
                 each(status.path("identities"))
-                        .map(identity -> List.of(
-                                text(identity, "name"), text(identity, "key"), state(text(identity, "problem")))));
+                        .map(identity ->
+                                List.of(text(identity, "name"), text(identity, "key"), state(identity, true))));
         table(
                 List.of("SERVICE", "IDENTITY", "ADDRESSES", "PORTS", "STATE"),
                 rows(
@@ -33,16 +51,25 @@ record StatusText(JsonNode status, int limit, PrintStream out) {
                         service -> List.of(
                                 some(each(service.path("addresses")).map(this::withIp)),
                                 ports(service),
-                                state(text(service, "problem")))));
+                                state(service, service.path("confirmed").asBoolean()))));
         table(
                 List.of("HOSTED", "IDENTITY", "SERVER", "STATE"),
                 rows(
                         "hosted",
                         service -> List.of(
                                 text(service, "server"),
-                                state((text(service, "problem") + " " + text(service, "failedCheck")).strip()))));
+                                state(service, service.path("confirmed").asBoolean()))));
         out.println();
         printCounters();
+        texts(status.path("problems")).limit(limit).forEach(problem -> line("PROBLEM", problem));
+        if (each(status.path("identities"))
+                .flatMap(identity -> each(identity.path("dialed")))
+                .anyMatch(service ->
+                        state(service, service.path("confirmed").asBoolean()).equals(UNCHECKED))) {
+            line(
+                    UNCHECKED,
+                    "no recent dial confirms these services: '" + Launcher.typed() + " explain SERVICE' tries one");
+        }
         List<JsonNode> refusals = new ArrayList<>(each(status.path("refusals")).toList());
         refusals.sort(Comparator.comparing((JsonNode refusal) -> text(refusal, "time"))
                 .reversed());
@@ -99,13 +126,6 @@ record StatusText(JsonNode status, int limit, PrintStream out) {
                             default -> "not checked yet";
                         }
                         + (method.isEmpty() ? "" : " (" + method + ")"));
-        Stream.of(
-                        texts(resolver.path("advice")),
-                        texts(interception.path("collisions")).map(route -> "the pool collides with " + route),
-                        Stream.of(text(interception, "problem")).filter(problem -> !problem.isEmpty()))
-                .flatMap(Function.identity())
-                .limit(limit)
-                .forEach(problem -> line("problem", problem));
     }
 
     /** One row for each service of each identity. */
@@ -120,7 +140,7 @@ record StatusText(JsonNode status, int limit, PrintStream out) {
     /** Rows with a problem come first, so that the limit hides none of a few. */
     private void table(List<String> head, Stream<List<String>> rows) {
         List<List<String>> all = rows.sorted(
-                        Comparator.comparing(row -> row.get(row.size() - 1).equals("ok")))
+                        Comparator.comparing(row -> List.of(OK, UNCHECKED).contains(row.get(row.size() - 1))))
                 .toList();
         if (all.isEmpty()) {
             return;
@@ -160,8 +180,13 @@ record StatusText(JsonNode status, int limit, PrintStream out) {
         return Stream.of(names).map(name -> text(counters, name) + " " + name).collect(Collectors.joining(", "));
     }
 
-    private static String state(String problem) {
-        return problem.isEmpty() ? "ok" : problem;
+    private static String state(JsonNode row, boolean confirmed) {
+        String problem = problem(row);
+        return !problem.isEmpty() ? problem : confirmed ? OK : UNCHECKED;
+    }
+
+    private static String problem(JsonNode row) {
+        return (text(row, "problem") + " " + text(row, "failedCheck")).strip();
     }
 
     private static String text(JsonNode object, String field) {

@@ -1,0 +1,101 @@
+package io.zitipekko.actors.tunneler;
+
+import io.zitipekko.actors.tunneler.config.Intercept;
+import io.zitipekko.actors.tunneler.config.PortRange;
+import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.actors.tunneler.dial.DialedService;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.actors.tunneler.overlay.Service;
+import io.zitipekko.actors.tunneler.status.MachineProblems;
+import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Puts together the {@link TunnelStatus} of one moment. Each service gets the problem that a program meets first. */
+final class StatusReport {
+    private final EngineState state;
+    private final DialTable table;
+    private final Map<String, String> cutOff;
+    private final MachineProblems machine;
+    private final Map<String, List<String>> listening;
+    private final Map<String, String> portProblems;
+    private final Map<String, String> hidden;
+
+    /** @param cutOff why the network does not serve an identity, by its key */
+    StatusReport(EngineState state, DialTable table, Map<String, String> cutOff, MachineProblems machine) {
+        this.state = state;
+        this.table = table;
+        this.cutOff = cutOff;
+        this.machine = machine;
+        this.listening = state.ports.listening();
+        this.portProblems = state.ports.problems();
+        this.hidden = table.hidden();
+    }
+
+    TunnelStatus status() {
+        Map<String, List<TunnelStatus.Dialed>> dialed = table.services().stream()
+                .collect(Collectors.groupingBy(
+                        service -> service.identity().key(),
+                        Collectors.mapping(this::dialed, Collectors.toUnmodifiableList())));
+        return new TunnelStatus(
+                table.identities().stream()
+                        .map(identity -> identity(identity, dialed.getOrDefault(identity.key(), List.of())))
+                        .toList(),
+                machine.general(),
+                state.counts.counters(state.circuits.size()),
+                state.counts.refusals());
+    }
+
+    private String problem(ServedIdentity identity) {
+        return cutOff.getOrDefault(identity.key(), identity.catalog().problem().orElse(""));
+    }
+
+    private TunnelStatus.Identity identity(ServedIdentity identity, List<TunnelStatus.Dialed> dialed) {
+        String problem = problem(identity);
+        return new TunnelStatus.Identity(
+                identity.key(),
+                identity.catalog().name(),
+                problem,
+                dialed,
+                state.terminators.status(identity.overlay(), state.counts.incoming(), problem.isEmpty()),
+                identity.catalog().services().stream()
+                        .filter(Service::requiresVerification)
+                        .map(Service::name)
+                        .sorted()
+                        .toList());
+    }
+
+    private TunnelStatus.Dialed dialed(DialedService service) {
+        String name = service.name();
+        Optional<Intercept> intercept = service.intercept();
+        List<String> ports = List.copyOf(listening.getOrDefault(name, List.of()));
+        boolean unreachable = state.settings.intercepts() && intercept.isEmpty() && ports.isEmpty();
+        Optional<String> problem = service.problem()
+                .or(() -> Optional.ofNullable(portProblems.get(name)))
+                .or(() -> Optional.of("it has no intercept.v1 config to specify its addresses")
+                        .filter(any -> unreachable))
+                .or(() -> Optional.ofNullable(machine.byService().get(name)))
+                .or(() -> Optional.ofNullable(hidden.get(name)))
+                .or(() -> state.counts.outgoing().problem(name));
+        return new TunnelStatus.Dialed(
+                name,
+                intercept.stream()
+                        .flatMap(config -> config.protocols().stream())
+                        .map(Protocol::text)
+                        .toList(),
+                intercept.map(Intercept::addresses).orElse(List.of()),
+                intercept.stream()
+                        .flatMap(config -> config.ports().stream())
+                        .map(PortRange::toString)
+                        .toList(),
+                ports,
+                problem.orElse(""),
+                problem.isEmpty()
+                        && machine.general().isEmpty()
+                        && problem(service.identity()).isEmpty()
+                        && state.counts.outgoing().confirm(name));
+    }
+}

@@ -1,0 +1,75 @@
+package io.zitipekko.command.edge.diagnosis;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+
+/** The JSON of {@code explain}: steps in the order of the way, and the worst of their results. */
+public record Steps(ObjectNode json) {
+    static final String OK = "ok";
+    static final String UNKNOWN = "unknown";
+    static final String FAILED = "failed";
+
+    public static Steps none(String identity, String service) {
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("identity", identity)
+                .put("service", service)
+                .put("result", OK);
+        json.putArray("steps");
+        return new Steps(json);
+    }
+
+    public Steps ok(String step, String text) {
+        return add(step, OK, text, "");
+    }
+
+    public Steps failed(String step, String text, String advice) {
+        return add(step, FAILED, text, advice);
+    }
+
+    private Steps add(String step, String result, String text, String advice) {
+        json.withArray("steps")
+                .addObject()
+                .put("step", step)
+                .put("result", result)
+                .put("text", text)
+                .put("advice", advice);
+        return worsen(result);
+    }
+
+    /** Puts the steps of {@code earlier} before these, unless these have one of the same kind. */
+    public Steps after(JsonNode earlier) {
+        int index = 0;
+        List<String> known = json.path("steps").findValuesAsText("step");
+        for (JsonNode step : earlier.path("steps")) {
+            if (!known.contains(step.path("step").asText())) {
+                json.withArray("steps").insert(index++, step);
+            }
+        }
+        return worsen(earlier.path("result").asText());
+    }
+
+    /** Names what nobody has looked at. It does not change the result. */
+    Steps unchecked(String text) {
+        json.withArray("unchecked").add(text);
+        return this;
+    }
+
+    private Steps worsen(String result) {
+        List<String> order = List.of(OK, UNKNOWN, FAILED);
+        if (order.indexOf(result) > order.indexOf(result())) {
+            json.put("result", result);
+        }
+        return this;
+    }
+
+    String result() {
+        return json.path("result").asText();
+    }
+
+    public boolean hasFailed() {
+        return result().equals(FAILED);
+    }
+}

@@ -1,0 +1,48 @@
+package io.zitipekko.command.local;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.node.agent.TunnelerSocket;
+import io.zitipekko.sdk.json.JsonText;
+import java.util.Optional;
+
+/** The commands' end of the {@link TunnelerSocket}. Each call blocks, and returns nothing if no tunneler runs. */
+public final class LocalTunneler {
+    /** What a tunneler can be asked. The names are on the wire, between releases. */
+    public enum Request {
+        /** Its process id, the state directory of {@code up}, and the names and files of its identities. */
+        ABOUT,
+        STATUS,
+        SERVICES,
+        /** The steps from a program of this machine to the tunneler. */
+        MACHINE,
+        /** Those, and the steps from there to the service. */
+        EXPLAIN,
+        PING
+    }
+
+    private LocalTunneler() {}
+
+    public static Optional<JsonNode> ask(Request request) {
+        return ask(request, "", "");
+    }
+
+    /**
+     * @param address empty for the service's first
+     * @throws CommandFailure with the tunneler's reason, if it has no response
+     */
+    public static Optional<JsonNode> ask(Request request, String service, String address) {
+        ObjectNode question = JsonNodeFactory.instance
+                .objectNode()
+                .put("request", request.name())
+                .put("service", service)
+                .put("address", address);
+        Optional<JsonNode> response = TunnelerSocket.ask(JsonText.of(question)).map(JsonText::orMissing);
+        if (response.isPresent() && !response.get().has("data")) {
+            throw new CommandFailure(response.get().path("error").asText("the tunneler is busy: try again"));
+        }
+        return response.map(json -> json.path("data"));
+    }
+}

@@ -1,0 +1,65 @@
+package io.zitipekko.command.local;
+
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The state directory of {@code up}, as far as other commands read it. */
+public record UpFolder(Path path) {
+    /** Root has a directory of its own, because {@code /var/lib/ziti-pekko} belongs to the user of the package's nodes. */
+    public static final UpFolder OF_ROOT = new UpFolder(Path.of("/var/lib/ziti-pekko-up"));
+
+    public UpFolder {
+        path = path.toAbsolutePath().normalize();
+    }
+
+    /** That of this user, without {@code --home}. */
+    public static UpFolder usual() {
+        return usual(System.getenv(), System.getProperty("user.name", ""));
+    }
+
+    public static UpFolder usual(Map<String, String> environment, String user) {
+        String ofUnit = environment.getOrDefault("STATE_DIRECTORY", "");
+        if (!ofUnit.isBlank()) {
+            return new UpFolder(Path.of(ofUnit.replaceFirst(":.*", "")));
+        }
+        if (user.equals("root")) {
+            return OF_ROOT;
+        }
+        String home = environment.getOrDefault("HOME", "");
+        Path state = Stream.of("XDG_STATE_HOME", "LOCALAPPDATA")
+                .map(name -> Path.of(environment.getOrDefault(name, "")))
+                .filter(Path::isAbsolute)
+                .findFirst()
+                .orElse(Path.of(home.isBlank() ? System.getProperty("user.home") : home, ".local", "state"));
+        return new UpFolder(state.resolve("ziti-pekko"));
+    }
+
+    /** The tunneler's identity directory. */
+    public Path identities() {
+        return path.resolve("identities");
+    }
+
+    public List<Path> identityFiles() {
+        if (!Files.isDirectory(identities())) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(identities())) {
+            return files.filter(file -> file.toString().endsWith(".json"))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new CommandFailure("cannot list the identities of 'up': " + Explanation.of(e), e);
+        }
+    }
+
+    /** Whether it exists, and belongs to somebody else. */
+    public boolean isClosed() {
+        return Files.exists(path) && !Files.isReadable(path);
+    }
+}

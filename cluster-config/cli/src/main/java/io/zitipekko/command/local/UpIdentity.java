@@ -1,0 +1,58 @@
+package io.zitipekko.command.local;
+
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Launcher;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the identity that {@code up} has enrolled, for commands that were given none. */
+public final class UpIdentity {
+    private UpIdentity() {}
+
+    /** Whether this machine has joined a network, for this user or for all. */
+    public static boolean exists() {
+        return !files().isEmpty() || UpFolder.OF_ROOT.isClosed();
+    }
+
+    /** Those of the running tunneler, which may have another {@code --home}. Otherwise the stored ones. */
+    private static List<Path> files() {
+        return LocalTunneler.ask(LocalTunneler.Request.ABOUT)
+                .map(about ->
+                        about.findValuesAsText("file").stream().map(Path::of).toList())
+                .orElseGet(UpFolder.usual()::identityFiles);
+    }
+
+    /** The only identity, if this user can read it. */
+    public static Optional<Path> readable() {
+        return Optional.of(files())
+                .filter(all -> all.size() == 1)
+                .map(all -> all.get(0))
+                .filter(Files::isReadable);
+    }
+
+    /**
+     * The only identity. Do not renew its certificate: that is the job of {@code up}.
+     *
+     * @throws CommandFailure if there is none or several, or if this user cannot read it
+     */
+    public static Path file() {
+        return readable().orElseThrow(() -> {
+            List<Path> files = files();
+            if (files.size() > 1) {
+                return new CommandFailure("this machine has " + files.size() + " identities in "
+                        + files.get(0).getParent() + ": choose one with -i FILE");
+            }
+            return new CommandFailure(
+                    exists()
+                            ? "this user cannot read the identity of 'up': use sudo, or add -i FILE"
+                            : "no identity: join a network with '" + Launcher.typed() + " up TOKEN', or add -i FILE");
+        });
+    }
+
+    /** The line for a machine that has joined, and whose tunneler does not run. */
+    public static String notRunning() {
+        return "the tunneler is not running: start it with '" + Launcher.typed() + " up', or with 'up --service'";
+    }
+}

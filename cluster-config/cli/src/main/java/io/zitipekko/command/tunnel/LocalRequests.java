@@ -1,0 +1,244 @@
+package io.zitipekko.command.tunnel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.tunneler.config.Intercept;
+import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.actors.tunneler.dial.DialedService;
+import io.zitipekko.actors.tunneler.overlay.Client;
+import io.zitipekko.actors.tunneler.overlay.Protocol;
+import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.actors.tunneler.status.LastDials;
+import io.zitipekko.actors.tunneler.status.MachineProblems;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Launcher;
+import io.zitipekko.command.edge.diagnosis.Steps;
+import io.zitipekko.command.edge.diagnosis.TrialDial;
+import io.zitipekko.command.local.LocalTunneler;
+import io.zitipekko.command.local.OwnServices;
+import io.zitipekko.command.run.Foreground;
+import io.zitipekko.node.agent.TunnelerSocket;
+import io.zitipekko.sdk.ZitiContext;
+import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.transport.address.IpLiteral;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.text.Explanation;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Answers the {@link LocalTunneler} requests of other commands. Any local user may send them, so they tell nothing about
+ * the connections of others, and make only such dials as a program could make. One request is served at a time.
+ */
+final class LocalRequests {
+    private final RunningTunnel tunnel;
+    private final Optional<Path> home;
+
+    private LocalRequests(RunningTunnel tunnel, Optional<Path> home) {
+        this.tunnel = tunnel;
+        this.home = home;
+    }
+
+    /** @param home the state directory, if this is {@code up} */
+    static void serve(RunningTunnel tunnel, Optional<Path> home, boolean forEveryone) {
+        TunnelerSocket.open(forEveryone, new LocalRequests(tunnel, home)::answer)
+                .ifPresent(
+                        socket -> tunnel.system().getWhenTerminated().whenComplete((done, failure) -> socket.close()));
+    }
+
+    private String answer(String text) {
+        JsonNode request = JsonText.orMissing(text);
+        ObjectNode response = JsonNodeFactory.instance.objectNode();
+        try {
+            LocalTunneler.Request kind = Stream.of(LocalTunneler.Request.values())
+                    .filter(known -> known.name().equals(request.path("request").asText()))
+                    .findAny()
+                    .orElseThrow(() -> new CommandFailure("the tunneler is of an older release: restart it"));
+            response.set(
+                    "data",
+                    kind == LocalTunneler.Request.ABOUT
+                            ? about()
+                            : answer(
+                                    kind,
+                                    request.path("service").asText(),
+                                    request.path("address").asText()));
+        } catch (RuntimeException e) {
+            response.put("error", Explanation.of(e));
+        }
+        return response.toString();
+    }
+
+    private synchronized JsonNode answer(LocalTunneler.Request kind, String service, String address) {
+        return switch (kind) {
+            case ABOUT -> about();
+            case STATUS -> tunnel.status().json().without("refusals");
+            case SERVICES ->
+                OwnServices.of(identities().stream().map(this::connected).toList());
+            case MACHINE ->
+                table().named(service)
+                        .map(known -> machine(known, address(known, address)))
+                        .orElseGet(() -> Steps.none("", service))
+                        .json();
+            case EXPLAIN -> explain(service, address).json();
+            case PING -> ping(service, address);
+        };
+    }
+
+    private DialTable table() {
+        return tunnel.engine().dials().table();
+    }
+
+    private List<ServedIdentity> identities() {
+        return table().identities();
+    }
+
+    private JsonNode about() {
+        ObjectNode about = JsonNodeFactory.instance
+                .objectNode()
+                .put("pid", ProcessHandle.current().pid());
+        home.ifPresent(folder -> about.put("home", folder.toString()));
+        ArrayNode identities = about.putArray("identities");
+        identities().forEach(identity -> identities
+                .addObject()
+                .put("name", identity.catalog().name())
+                .put("file", identity.key()));
+        return about;
+    }
+
+    private static Optional<String> problem(ServedIdentity identity) {
+        return Foreground.await(identity.overlay().check()).or(identity.catalog()::problem);
+    }
+
+    /** @throws CommandFailure with the reason if the network does not serve the identity */
+    private ZitiContext connected(ServedIdentity identity) {
+        Optional<String> problem = problem(identity);
+        return tunnel.logins()
+                .context(identity.key())
+                .filter(any -> problem.isEmpty())
+                .orElseThrow(() -> new CommandFailure(problem.orElse("not logged in")));
+    }
+
+    private Steps explain(String name, String address) {
+        Optional<DialedService> found = table().named(name);
+        // An identity that is cut off may be the one that has the service.
+        List<ServedIdentity> asked =
+                found.map(service -> List.of(service.identity())).orElseGet(this::identities);
+        for (ServedIdentity identity : asked) {
+            Optional<String> problem = problem(identity);
+            if (problem.isPresent()) {
+                return Steps.none(identity.catalog().name(), name)
+                        .failed("network", problem.get(), "The tunneler's log has more.");
+            }
+        }
+        if (found.isEmpty()) {
+            return Steps.none(asked.size() == 1 ? asked.get(0).catalog().name() : "", name)
+                    .failed(
+                            "dial-policy",
+                            unknown(name),
+                            "'" + Launcher.typed() + " list services' shows yours. An administrator can add others.");
+        }
+        DialedService service = found.get();
+        Steps way = address(service, address);
+        boolean intercepted = !way.hasFailed();
+        machine(service, way);
+        LastDials dials = tunnel.engine().lastDials();
+        return !intercepted
+                ? way
+                : trial(service, address)
+                        .explain(refusal -> refusal.ifPresentOrElse(
+                                reason -> dials.failed(name, reason), () -> dials.succeeded(name)))
+                        .after(way.json());
+    }
+
+    private JsonNode ping(String name, String address) {
+        Optional<DialedService> found = table().named(name);
+        found.map(service -> List.of(service.identity()))
+                .orElseGet(this::identities)
+                .forEach(this::connected);
+        DialedService service = found.orElseThrow(() -> new CommandFailure(unknown(name)));
+        Steps way = address(service, address);
+        if (way.hasFailed()) {
+            throw new CommandFailure(way.json().at("/steps/0/text").asText());
+        }
+        return trial(service, address).ping();
+    }
+
+    private TrialDial trial(DialedService service, String address) {
+        return new TrialDial(
+                tunnel.logins()
+                        .context(service.identity().key())
+                        .orElseThrow(() -> new CommandFailure("not logged in")),
+                service.name(),
+                address);
+    }
+
+    private static String unknown(String service) {
+        return "service '" + service + "' does not exist, or no policy lets you dial it";
+    }
+
+    /** Whether a program that dials this address, or else the service's first one, gets to this service. */
+    private Steps address(DialedService service, String address) {
+        Steps steps = Steps.none(service.identity().catalog().name(), service.name());
+        if (service.intercept().isEmpty()) {
+            return steps.failed(
+                    "address",
+                    service.problem().orElse("it has no intercept.v1 config to specify its addresses"),
+                    "An administrator can correct its config.");
+        }
+        Intercept intercept = service.intercept().get();
+        if (address.isEmpty()) {
+            String hidden = table().hidden().get(service.name());
+            return hidden != null
+                    ? steps.failed("address", hidden, "An administrator can give one of them another name or port.")
+                    : steps.ok(
+                            "address",
+                            "programs dial it at " + intercept.addresses().get(0) + ", port "
+                                    + intercept.ports().get(0));
+        }
+        Client client = client(address, intercept);
+        Optional<String> winner = table().find(client).map(DialedService::name);
+        return winner.filter(service.name()::equals).isPresent()
+                ? steps.ok("address", "it has " + client.target())
+                : steps.failed(
+                        "address",
+                        client.target() + " belongs to "
+                                + winner.map(other -> "'" + other + "'").orElse("no service"),
+                        "'" + Launcher.typed() + " list services' shows the addresses.");
+    }
+
+    private static Client client(String address, Intercept intercept) {
+        TransportAddress to = TransportAddress.parse(address.matches("(tcp|udp):.+:.+") ? address : "tcp:" + address);
+        // Which address of this machine a program would have is not known here.
+        InetSocketAddress source = new InetSocketAddress(
+                intercept.sources().isEmpty()
+                        ? InetAddress.getLoopbackAddress()
+                        : intercept.sources().get(0).address(),
+                0);
+        return IpLiteral.parse(to.host()).isPresent()
+                ? new Client(Protocol.of(to.type()), source, new InetSocketAddress(to.host(), to.port()))
+                : new Client(
+                        Protocol.of(to.type()),
+                        source,
+                        InetSocketAddress.createUnresolved(to.host(), to.port()),
+                        to.host());
+    }
+
+    /** Adds whether this machine brings a program's connection to the tunneler. */
+    private Steps machine(DialedService service, Steps steps) {
+        if (!tunnel.status().intercepts()) {
+            return steps.ok("machine", "programs must use the proxy, whose address 'status' shows");
+        }
+        MachineProblems found = Foreground.await(tunnel.status().machine());
+        List<String> problems = Stream.concat(
+                        Stream.ofNullable(found.byService().get(service.name())), found.general().stream())
+                .toList();
+        problems.forEach(problem -> steps.failed("machine", problem, "The cause is on this machine."));
+        return problems.isEmpty() ? steps.ok("machine", "no problem with its resolver or rules") : steps;
+    }
+}

@@ -1,0 +1,138 @@
+package io.zitipekko.node.agent;
+
+import io.zitipekko.node.NodeException;
+import io.zitipekko.transport.text.Explanation;
+import java.io.File;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Where {@code status}, {@code explain} and their like ask the tunneler that serves this machine's programs: {@code up}, or
+ * one that intercepts. A request and its response are JSON.
+ *
+ * <p>Every user may ask a tunneler that intercepts, because every user may use its services. Its socket is in a directory
+ * that only root or the service can write, so nobody can pose as it. A tunneler that only has a proxy serves one user, and
+ * so does its socket. The name has the network namespace, because interception ends there and {@code /run} does not.
+ */
+public final class TunnelerSocket {
+    private static final Logger LOG = LoggerFactory.getLogger(TunnelerSocket.class);
+    private static final Path ROOT_FOLDER = Path.of("/run/ziti-pekko-status");
+    private static final Duration LONGEST_REQUEST = Duration.ofSeconds(45);
+
+    private TunnelerSocket() {}
+
+    /**
+     * Opens the socket in place of that of an earlier tunneler. A failure is only logged.
+     *
+     * @param responses may block
+     */
+    public static Optional<ProcessSocket> open(boolean forEveryone, UnaryOperator<String> responses) {
+        try {
+            Optional<Path> shared = forEveryone ? sharedFolder() : Optional.empty();
+            Path folder = shared.isPresent() ? shared.get() : createOwnFolder();
+            return Optional.of(ProcessSocket.listen(
+                    folder.resolve(name()),
+                    shared.isPresent() ? PosixFilePermissions.fromString("rwxrwxrwx") : ProcessSocket.OWNER_ONLY,
+                    request -> answer(request, responses),
+                    LONGEST_REQUEST,
+                    () -> {}));
+        } catch (IOException | UnsupportedOperationException e) {
+            LOG.warn("'status' and 'explain' will not find this tunneler: {}", Explanation.of(e));
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Path> sharedFolder() throws IOException {
+        if (ProcessSocket.SERVICE_FOLDER.toString().equals(System.getenv("RUNTIME_DIRECTORY"))) {
+            return Optional.of(ProcessSocket.SERVICE_FOLDER);
+        }
+        if (!Files.isWritable(Files.exists(ROOT_FOLDER) ? ROOT_FOLDER : ROOT_FOLDER.resolveSibling(""))) {
+            return Optional.empty();
+        }
+        Files.createDirectories(ROOT_FOLDER);
+        return Optional.of(Files.setPosixFilePermissions(ROOT_FOLDER, PosixFilePermissions.fromString("rwxr-xr-x")));
+    }
+
+    private static Path createOwnFolder() throws IOException {
+        Path folder = Files.createDirectories(ownFolder());
+        if (!isOwn(folder)) {
+            throw new IOException(folder + " belongs to another user: set TMPDIR");
+        }
+        return File.separatorChar == '/' ? Files.setPosixFilePermissions(folder, ProcessSocket.OWNER_ONLY) : folder;
+    }
+
+    private static Path ownFolder() {
+        return ProcessSocket.folder()
+                .resolve("ziti-pekko-" + System.getProperty("user.name", "").replaceAll("\\W", "_"));
+    }
+
+    private static boolean isOwn(Path folder) throws IOException {
+        return Files.exists(folder) && AgentFolder.belongsTo(folder, AgentFolder.user());
+    }
+
+    private static String name() throws IOException {
+        Path namespace = Path.of("/proc/self/ns/net");
+        String number = Files.isSymbolicLink(namespace)
+                ? Files.readSymbolicLink(namespace).toString().replaceAll("\\D", "")
+                : "";
+        return "net" + number + ".sock";
+    }
+
+    private static void answer(SocketChannel request, UnaryOperator<String> responses) throws IOException {
+        ProcessRequests.read(request, ProcessSocket.MARK.length);
+        int length =
+                Short.toUnsignedInt(ProcessRequests.read(request, Short.BYTES).getShort());
+        String text = StandardCharsets.UTF_8
+                .decode(ProcessRequests.read(request, length))
+                .toString();
+        ProcessRequests.write(request, responses.apply(text));
+    }
+
+    /**
+     * Blocks. This user's own tunneler comes before the machine's.
+     *
+     * @return empty if no tunneler runs
+     * @throws NodeException if one runs and does not respond
+     */
+    public static Optional<String> ask(String request) {
+        byte[] text = request.getBytes(StandardCharsets.UTF_8);
+        if (text.length > Short.MAX_VALUE) {
+            throw new NodeException(
+                    "the request has " + text.length + " bytes (expected: at most " + Short.MAX_VALUE + ")");
+        }
+        byte[] framed = ByteBuffer.allocate(Short.BYTES + text.length)
+                .putShort((short) text.length)
+                .put(text)
+                .array();
+        try {
+            List<Path> folders = new ArrayList<>(isOwn(ownFolder()) ? List.of(ownFolder()) : List.of());
+            folders.addAll(List.of(ProcessSocket.SERVICE_FOLDER, ROOT_FOLDER));
+            for (Path folder : folders) {
+                Path socket = folder.resolve(name());
+                try {
+                    if (Files.exists(socket)) {
+                        return Optional.of(AgentConnection.text(socket, LONGEST_REQUEST, framed));
+                    }
+                } catch (ConnectException leftByAKilledProcess) {
+                    LOG.debug("nothing listens at {}", socket);
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new NodeException("the tunneler does not respond: " + Explanation.of(e), e);
+        }
+    }
+}
