@@ -11,7 +11,8 @@ const LOGIN_STEPS = { enrollment: 'Enrollment', login: 'Login', mfa: 'MFA' };
 
 /** @type {Record<string, string>} */
 const STEPS = {
-  ...LOGIN_STEPS, 'dial-policy': 'Dial policy', 'posture': 'Posture', 'routers': 'Routers', 'bind-policy': 'Bind policy',
+  ...LOGIN_STEPS, 'address': 'Address', 'client': 'Client',
+  'dial-policy': 'Dial policy', 'posture': 'Posture', 'routers': 'Routers', 'bind-policy': 'Bind policy',
   'host': 'Host', 'path': 'Path', 'target': 'Target',
 };
 

@@ -168,7 +168,8 @@ final class PolicyAdvisorCommand {
         if (missing.isEmpty()) {
             for (JsonNode step : steps) {
                 String result = step.path("result").asText();
-                if (!result.equals("ok")) {
+                // Advice on policies also holds for an identity that is offline.
+                if (!result.equals("ok") && !step.path("step").asText().equals("client")) {
                     missing.add(PlainText.of(step.path("text").asText()));
                     // A failed step is the last one.
                     status = result.equals("failed") ? "ERROR" : "MAYBE";

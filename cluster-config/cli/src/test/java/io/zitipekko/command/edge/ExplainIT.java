@@ -37,6 +37,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -140,14 +141,14 @@ final class ExplainIT {
 
     @BeforeEach
     void works() {
-        explainUntil(answer -> answer.path("result").asText().equals("ok"));
+        explainUntil(ExplainIT::networkHolds);
     }
 
     /** First, because the routes of other tests' dials linger for seconds. */
     @Test
     @Order(1)
     void aWorkingServiceHoldsAtEveryStepAndTheTrialLeavesNoTrace() {
-        Said said = say("explain", ALICE, "db");
+        Said said = whileConnected("db");
 
         assertThat(said.code()).isZero();
         assertThat(said.text())
@@ -215,17 +216,92 @@ final class ExplainIT {
     }
 
     @Test
-    void aMissingSecondFactorIsDroppedForThisIdentityOnly() {
+    void noCommandDropsAMissingSecondFactor() {
         run("edge", "create", "auth-policy", "totp", "--primary-cert-allowed", "--secondary-req-totp");
-        run("edge", "create", "identity", "bob", "-P", "totp");
         run("edge", "update", "identity", ALICE, "-P", "totp");
 
-        cure("mfa", "'totp' requires TOTP");
+        assertThat(fault("mfa", "'totp' requires TOTP")).isEmpty();
 
-        assertThat(api.get("auth-policies/" + api.resolve("auth-policies", "totp"))
-                        .at("/secondary/requireTotp")
-                        .asBoolean())
-                .isTrue();
+        run("edge", "update", "identity", ALICE, "-P", "default");
+    }
+
+    @Test
+    void anIdentityThatIsOfflineIsNotCalledOk() {
+        explainUntil(answer -> answer.toString().contains("is offline"));
+
+        Said said = say("explain", ALICE, "db");
+
+        assertThat(said.code()).isEqualTo(3);
+        assertThat(said.text()).containsPattern("UNKNOWN +client .* is offline");
+    }
+
+    @Test
+    void theCommandForAMissingDialPolicyKeepsThePostureChecks() {
+        run("edge", "create", "posture-check", "os", "ios", "-o", "iOS");
+        run("expose", "crm", "--on", "db1", "--to", "81", "--allow", "#sales,db1", "--posture", "ios");
+        run(
+                "edge",
+                "create",
+                "sp",
+                "phones",
+                "Dial",
+                "--identity-roles",
+                "#phones",
+                "--service-roles",
+                "@secret",
+                "-p",
+                "@ios");
+
+        String exposed = say("explain", ALICE, "crm")
+                .text()
+                .strip()
+                .lines()
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        List<String> command =
+                words(exposed.strip().substring(ProgramName.typed().length()));
+
+        assertThat(command).startsWith("expose", "crm", "--allow");
+        assertThat(say(command.toArray(String[]::new)).text())
+                .contains("+ " + ALICE + " may dial crm")
+                .doesNotContain("no longer");
+        assertThat(say("explain", ALICE, "crm").text()).contains("check 'ios' wants iOS");
+        assertThat(say("explain", ALICE, "secret").text()).contains("--posture-check-roles @ios");
+        run("unexpose", "crm");
+    }
+
+    @Test
+    void aServiceThatAnotherHidesIsNamedIfSomebodyMayDialBoth() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+            String port = Integer.toString(server.getLocalPort());
+            run(
+                    "expose",
+                    "blog",
+                    "--on",
+                    "router-b",
+                    "--to",
+                    port,
+                    "--name",
+                    "wiki.ziti",
+                    "--allow",
+                    "db1",
+                    "--via",
+                    "router-b");
+            run("expose", "wiki", "--on", "router-b", "--to", port, "--allow", ALICE, "--via", "router-b");
+            explainUntil("wiki", ExplainIT::networkHolds);
+            assertThat(say("status", "--limit", "50").text()).doesNotContain("hidden");
+
+            run("expose", "blog", "--allow", ALICE);
+
+            String cause = "is hidden by 'blog': both use tcp:wiki.ziti:" + port;
+            Said said = say("explain", ALICE, "wiki");
+            assertThat(said.code()).isOne();
+            assertThat(said.text()).contains(cause);
+            assertThat(say("status", "--limit", "50").text()).contains("wiki " + cause);
+        } finally {
+            run("unexpose", "blog");
+            run("unexpose", "wiki");
+        }
     }
 
     @Test
@@ -266,7 +342,11 @@ final class ExplainIT {
                 .doesNotContain("0a0b0c");
         run("edge", "update", "sp", "checked", "-p", "@android");
 
-        cure("posture", "check 'android' wants Android");
+        assertThat(fault("posture", "check 'android' wants Android"))
+                .as("no command exempts an identity")
+                .isEmpty();
+        deleteDialPolicies();
+        cure("dial-policy", "no Dial policy lets");
     }
 
     @Test
@@ -351,7 +431,7 @@ final class ExplainIT {
     }
 
     @Test
-    void aServerThatIsDownIsNamedToAdministratorsOnlyAndCostsItsHostNothing() {
+    void aServerThatIsDownIsNamedUntilADialSucceedsAndCostsItsHostNothing() {
         serverUp = false;
         try {
             int cost = dynamicCost();
@@ -359,13 +439,18 @@ final class ExplainIT {
             assertThat(dynamicCost()).isLessThanOrEqualTo(cost);
             Said own = say("explain", "-j", "-i", aliceFile(), "db");
             assertThat(own.code()).isOne();
-            assertThat(own.text()).contains("did not accept").doesNotContain("10.1.2.3", "db1", "router-b");
+            assertThat(own.text())
+                    .contains("did not accept", "connection refused")
+                    .doesNotContain("db1", "router-b");
+            assertThat(say("status", "--limit", "50").text())
+                    .containsPattern("db has a host, but its last \\d+ dials failed: .*connection refused");
             assertThat(api.get("diagnosis/refusals").findValuesAsText("service"))
                     .contains("db");
         } finally {
             serverUp = true;
         }
         assertDialWorks();
+        assertThat(say("status", "--limit", "50").text()).doesNotContain("db has a host, but");
     }
 
     @Test
@@ -400,7 +485,7 @@ final class ExplainIT {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
             String port = "tcp:" + server.getLocalPort();
             run("expose", "lan", "--on", "router-b", "--to", port, "--allow", ALICE, "--via", "router-b", "--verified");
-            explainUntil("lan", answer -> answer.path("result").asText().equals("ok"));
+            explainUntil("lan", ExplainIT::networkHolds);
 
             Said said = say("explain", ALICE, "lan");
             assertThat(said.code()).as(said.text()).isEqualTo(3);
@@ -415,8 +500,8 @@ final class ExplainIT {
 
     private static Said exposedAtTheRouter(String target) {
         run("expose", "lan", "--on", "router-b", "--to", target, "--allow", ALICE, "--via", "router-b");
-        explainUntil("lan", answer -> answer.path("result").asText().equals("ok"));
-        return say("explain", ALICE, "lan");
+        explainUntil("lan", ExplainIT::networkHolds);
+        return whileConnected("lan");
     }
 
     @Test
@@ -448,13 +533,13 @@ final class ExplainIT {
         run("edge", "login", "--file", network.home().identityFile("reader").toString(), "-i", "reader");
         run("edge", "use", "reader");
         try {
-            run("explain", ALICE, "db");
+            assertNetworkHolds();
             assertThat(CommandLines.refusal("explain", ALICE, "db", "--address", "127.0.0.1:1"))
                     .contains("only administrators");
         } finally {
             run("edge", "use", "default");
         }
-        run("explain", ALICE, "db", "--address", "127.0.0.1:1");
+        assertNetworkHolds("--address", "127.0.0.1:1");
     }
 
     @Test
@@ -604,7 +689,7 @@ final class ExplainIT {
     }
 
     private static void assertDialWorks() {
-        explainUntil(answer -> answer.path("result").asText().equals("ok"));
+        explainUntil(ExplainIT::networkHolds);
         // A login in the second of a revocation is revoked, too.
         LocalNetwork.awaitUntil(
                 "the dial works",
@@ -617,8 +702,33 @@ final class ExplainIT {
                                 .run(system)
                                 .whenComplete((connection, failure) -> ziti.close()))
                         .handle((connection, failure) -> failure == null)));
-        Said said = say("explain", ALICE, "db");
-        assertThat(said.code()).as(said.text()).isZero();
+        assertNetworkHolds();
+    }
+
+    private static void assertNetworkHolds(String... options) {
+        Said said = say(Stream.concat(Stream.of("explain", ALICE, "db"), Stream.of(options))
+                .toArray(String[]::new));
+        assertThat(said.text()).containsPattern("ok +target").doesNotContainPattern("(FAILED|UNKNOWN) +(?!client| )");
+    }
+
+    /** Whether nothing is wrong, except that alice is offline. */
+    private static boolean networkHolds(JsonNode answer) {
+        return answer.path("steps")
+                .valueStream()
+                .allMatch(step -> step.path("result").asText().equals("ok")
+                        || step.path("step").asText().equals("client"));
+    }
+
+    /** Following the services keeps a connection to a router, as a tunneler does. */
+    private static Said whileConnected(String service) {
+        ZitiContext ziti = await(ZitiContext.connect(system, alice));
+        try {
+            ziti.serviceChanges(List.of()).runWith(Sink.ignore(), system);
+            explainUntil(service, answer -> answer.path("result").asText().equals("ok"));
+            return say("explain", ALICE, service);
+        } finally {
+            await(ziti.close());
+        }
     }
 
     private static void run(String... words) {

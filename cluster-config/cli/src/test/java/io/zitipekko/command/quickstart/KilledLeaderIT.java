@@ -263,7 +263,8 @@ final class KilledLeaderIT {
                         follower.get("diagnosis/explain?service=" + SERVICE + "&identity=" + runner)
                                 .toString())
                 .contains("accepted a trial connection")
-                .doesNotContain("\"failed\"", "\"unknown\""));
+                .doesNotContain("\"failed\"")
+                .doesNotContainPattern("\"step\":\"(?!client)[^\"]+\",\"result\":\"unknown\""));
     }
 
     private static byte[] gzipped(JsonNode file) {

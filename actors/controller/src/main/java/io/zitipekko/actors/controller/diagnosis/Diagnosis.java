@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.diagnosis;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.event.fabric.TerminatorEvent;
 import io.zitipekko.actors.controller.fabric.Fabric;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
@@ -89,6 +90,7 @@ public final class Diagnosis {
 
     private final Certificates certificates;
     private final RecentRefusals refusals;
+    private final DialResults dials;
 
     /** A host that loses its right leaves no other trace, and the fix must name it. */
     private final Map<ServiceId, IdentityId> lastHosts = new ConcurrentHashMap<>();
@@ -113,6 +115,8 @@ public final class Diagnosis {
         this.certificates = new Certificates(settings);
         this.refusals = new RecentRefusals(model);
         events.subscribe(refusals::on);
+        this.dials = new DialResults(model, clock);
+        events.subscribe(CircuitEvent.class, dials::on);
         events.subscribe(TerminatorEvent.class, event -> remember(event.terminator()));
     }
 
@@ -137,7 +141,7 @@ public final class Diagnosis {
         return new Health(
                 Health.controllers(cluster, fabric.lease(), limit),
                 Health.routers(view, fabric, limit),
-                Health.services(view, fabric, limit),
+                Health.services(view, fabric, dials, limit),
                 certificates.look(view, clock.instant(), limit));
     }
 
@@ -227,7 +231,8 @@ public final class Diagnosis {
                             && add(steps, policies::bind)
                             && add(steps, () -> policies.host(identity, question.instance()));
                     return goesOn
-                            ? new RouteSteps(view, fabric, trials, quota, question, service).from(ingresses, mayDial)
+                            ? new RouteSteps(view, fabric, trials, quota, dials, question, service)
+                                    .from(ingresses, mayDial)
                             : CompletableFuture.completedStage(RouteSteps.Found.NOTHING);
                 })
                 .thenCompose(last -> {
@@ -238,7 +243,13 @@ public final class Diagnosis {
                                     connections(view, Optional.of(identity.id()), service, chosen, question.api()))
                             .orElse(CompletableFuture.completedStage(List.of()));
                 })
-                .thenApply(connections -> new Answer(steps, appData, connections));
+                .thenCompose(connections -> (Step.Result.of(steps) == Step.Result.FAILED
+                                ? CompletableFuture.<List<Step>>completedStage(List.of())
+                                : new ClientSteps(view, fabric, question, service).all(status.routers()))
+                        .thenApply(last -> {
+                            steps.addAll(last);
+                            return new Answer(steps, appData, connections);
+                        }));
     }
 
     private CompletionStage<List<Connection>> connections(

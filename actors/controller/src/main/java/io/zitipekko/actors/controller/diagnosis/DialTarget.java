@@ -73,6 +73,15 @@ record DialTarget(Map<String, String> appData, boolean undecided, boolean datagr
                 (forwardsProtocol ? protocol : hosting.path("protocol").asText(protocol)).equals("udp"));
     }
 
+    /** Whether each client chooses the server's address or port, so that one failure says little about the service. */
+    static boolean isChosenByClients(ModelView view, Service service) {
+        return hostConfig(view, service, Optional.empty())
+                .filter(config -> Stream.of("forwardAddress", "forwardPort")
+                        .flatMap(key -> config.findValues(key).stream())
+                        .anyMatch(JsonNode::asBoolean))
+                .isPresent();
+    }
+
     /** The config by which a tunneler hosts the service. */
     static Optional<JsonNode> hostConfig(ModelView view, Service service, Optional<Identity> host) {
         return HOST_TYPES.stream()
@@ -81,8 +90,7 @@ record DialTarget(Map<String, String> appData, boolean undecided, boolean datagr
     }
 
     /** An identity's own config comes before the service's. */
-    private static Optional<JsonNode> config(
-            ModelView view, Service service, Optional<Identity> identity, String type) {
+    static Optional<JsonNode> config(ModelView view, Service service, Optional<Identity> identity, String type) {
         Stream<ConfigId> own = identity.stream()
                 .flatMap(known ->
                         known.serviceConfigs().getOrDefault(service.id().value(), Map.of()).values().stream())

@@ -8,7 +8,9 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
@@ -17,11 +19,13 @@ import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the commands that fix faults. Each one changes as little as it can, and is safe to paste into a shell. */
 record Fixes(ModelView view) {
@@ -77,8 +81,66 @@ record Fixes(ModelView view) {
         return name;
     }
 
-    /** @param identity empty prints a placeholder */
-    String allow(PolicyType type, Optional<Identity> identity, Service service, List<PostureCheck> checks) {
+    /**
+     * Lets one more identity dial or host the service, under the posture checks that others must pass. One passing policy is
+     * enough, so a policy without them would exempt the identity.
+     *
+     * @param identity empty prints a placeholder
+     */
+    Step allow(Step fault, String advice, PolicyType type, Optional<Identity> identity, Service service) {
+        List<ServicePolicy> present = view.policies().policiesOf(service.id()).stream()
+                .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
+                .filter(policy -> policy.type() == type)
+                .sorted(Comparator.comparing(ServicePolicy::name))
+                .toList();
+        Optional<ServicePolicy> strictest = present.stream()
+                .max(Comparator.comparing(policy -> checks(policy).size()));
+        List<PostureCheck> checks = strictest.map(this::checks).orElse(List.of());
+        if (!checks.isEmpty() && identity.filter(PolicySteps::isRouter).isPresent()) {
+            return fault.fix("The service requires posture checks, which a router cannot pass. Use another identity.");
+        }
+        return fault.fix(
+                advice,
+                present.stream()
+                        .filter(policy ->
+                                isExposed(policy, service) && checks(policy).containsAll(checks))
+                        .findAny()
+                        .flatMap(policy -> expose(policy, identity, service))
+                        .orElseGet(() -> create(type, identity, service, checks)));
+    }
+
+    private List<PostureCheck> checks(ServicePolicy policy) {
+        return view.policies().selectedPostureChecks(policy.id()).stream()
+                .flatMap(id -> view.get(PostureChecks.TYPE, id).stream())
+                .sorted(Comparator.comparing(PostureCheck::name))
+                .toList();
+    }
+
+    private static boolean isExposed(ServicePolicy policy, Service service) {
+        return service.name().equals(policy.meta().tags().get(Services.EXPOSED_TAG))
+                && policy.name().equals(service.name() + (policy.type() == PolicyType.DIAL ? ".dial" : ".bind"));
+    }
+
+    /** The present list and the identity. Empty if a name would not arrive as it is. */
+    private Optional<String> expose(ServicePolicy policy, Optional<Identity> identity, Service service) {
+        List<String> names = Stream.concat(
+                        policy.identityRoles().stream()
+                                .map(role -> role.startsWith("@")
+                                        ? "@" + Names.identity(view, new IdentityId(role.substring(1)))
+                                        : role),
+                        Stream.of("@" + identity.map(Identity::name).orElse("HOST")))
+                .map(role -> role.replaceFirst("^@(?![@#])", ""))
+                .toList();
+        return Stream.concat(names.stream(), Stream.of(service.name())).allMatch(USABLE.asMatchPredicate())
+                ? Optional.of(line(
+                        "expose",
+                        service.name(),
+                        policy.type() == PolicyType.DIAL ? "--allow" : "--on",
+                        String.join(",", names)))
+                : Optional.empty();
+    }
+
+    private String create(PolicyType type, Optional<Identity> identity, Service service, List<PostureCheck> checks) {
         String word = type == PolicyType.DIAL ? "Dial" : "Bind";
         String name = unusedName(
                 ServicePolicies.TYPE,
@@ -130,7 +192,8 @@ record Fixes(ModelView view) {
     Step revive(Step.Kind kind, String consequence, EdgeRouter router) {
         String text = consequence + ": router " + Names.quoted(router.name());
         if (router.disabled()) {
-            return kind.failed(text + " is disabled").fix("Enable it:", update(router, "--disabled=false"));
+            return kind.failed(text + " is disabled")
+                    .fix("If it should carry traffic again, enable it:", update(router, "--disabled=false"));
         }
         if (router.fingerprint() == null) {
             String token = stem(router.name()) + ".jwt";

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -115,8 +116,17 @@ public record Health(Section controllers, Section routers, Section services, Sec
                 limit);
     }
 
-    static Section services(ModelView view, FabricDirectory fabric, int limit) {
-        return Section.of(view.all(Services.TYPE), Service::name, service -> problem(view, fabric, service), limit);
+    static Section services(ModelView view, FabricDirectory fabric, DialResults dials, int limit) {
+        HiddenServices hidden = new HiddenServices(view, Optional.empty());
+        return Section.of(
+                view.all(Services.TYPE),
+                Service::name,
+                service -> Optional.of(problem(view, fabric, service))
+                        .filter(text -> !text.isEmpty())
+                        .or(() -> hidden.of(service).map(HiddenServices.Rival::text))
+                        .or(() -> dials.problem(view, service))
+                        .orElse(""),
+                limit);
     }
 
     private static String problem(ModelView view, FabricDirectory fabric, Service service) {

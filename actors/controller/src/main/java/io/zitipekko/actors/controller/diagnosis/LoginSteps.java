@@ -114,7 +114,7 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         if (identity.disabled(now)) {
             Instant until = identity.disabledUntil();
             return LOGIN.failed(name() + " is disabled" + (until == null ? "" : " or locked out until " + until))
-                    .fix("Enable it:", fixes().enable(identity));
+                    .fix("If it should have all its access again, enable it:", fixes().enable(identity));
         }
         if (isRouter()) {
             return LOGIN.ok(name() + " is enabled");
@@ -136,15 +136,10 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         if (!(authenticator.credential() instanceof Authenticator.Certificate stored)) {
             return policy.updbAllowed()
                     ? LOGIN.ok(by + " accepts its password")
-                    : relaxed(
-                            LOGIN.failed(by + " does not allow passwords"),
-                            "Allow them",
-                            "--primary-updb-allowed",
-                            true);
+                    : relaxed(LOGIN.failed(by + " does not allow passwords"), "Allow them", "--primary-updb-allowed");
         }
         if (!policy.certAllowed()) {
-            return relaxed(
-                    LOGIN.failed(by + " does not allow certificates"), "Allow them", "--primary-cert-allowed", true);
+            return relaxed(LOGIN.failed(by + " does not allow certificates"), "Allow them", "--primary-cert-allowed");
         }
         Optional<X509Certificate> known = Certificates.leaf(stored.pem());
         if (known.isEmpty()) {
@@ -175,12 +170,9 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         Optional<Mfa> totp =
                 view.find(Mfas.TYPE, Mfas.BY_IDENTITY, identity.id().value()).filter(Mfa::verified);
         if (Mfas.demanded(view, identity) && totp.isEmpty()) {
-            return relaxed(
-                    MFA.failed("auth policy " + quoted(policy().name()) + " requires TOTP, but " + name()
-                            + " has not set it up"),
-                    "Let the user set up MFA at the next login, or drop the requirement",
-                    "--secondary-req-totp",
-                    false);
+            return MFA.failed("auth policy " + quoted(policy().name()) + " requires TOTP, but " + name()
+                            + " has not set it up")
+                    .fix("Let the user set up MFA at the next login.");
         }
         if (totp.filter(mfa -> mfa.paused(now)).isPresent() && !connected) {
             return MFA.failed(name() + " gave too many wrong TOTP codes, and must wait until "
@@ -193,9 +185,9 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
             String name = signer.map(ExternalJwtSigner::name).orElse(required.value());
             String text = "a token of external JWT signer " + quoted(name) + " is required";
             if (signer.filter(ExternalJwtSigner::enabled).isEmpty()) {
-                String ref = fixes().ref(ExternalJwtSigners.TYPE, required, name);
                 return MFA.failed(text + ", but the signer is disabled")
-                        .fix("Enable it:", Fixes.line("edge", "update", "ext-jwt-signer", ref, "--enabled"));
+                        .fix(
+                                "Enabling the signer would let all its users log in, so find out first why it was disabled.");
             }
             return connected
                     ? MFA.ok(text + ", and was given")
@@ -204,13 +196,9 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         return MFA.ok(totp.isPresent() ? name() + " has set up TOTP" : "not required");
     }
 
-    /** Changes one flag for this identity only. If others share its policy, it gets a copy. */
-    private Step relaxed(Step fault, String advice, String flag, boolean value) {
+    /** Sets one flag in a copy of the policy, because other identities use it or may get it later. */
+    private Step relaxed(Step fault, String advice, String flag) {
         AuthPolicy policy = policy();
-        if (view.count(Identities.TYPE, Identities.BY_AUTH_POLICY, policy.id().value()) == 1) {
-            String ref = fixes().ref(AuthPolicies.TYPE, policy.id(), policy.name());
-            return fault.fix(advice + ":", Fixes.line("edge", "update", "auth-policy", ref, flag + "=" + value));
-        }
         Map<String, Object> flags = new LinkedHashMap<>();
         flags.put("--primary-cert-allowed", policy.certAllowed());
         flags.put("--primary-cert-expired-allowed", policy.certAllowExpired());
@@ -228,7 +216,7 @@ record LoginSteps(ModelView view, Identity identity, boolean connected, Instant 
         flags.put("--secondary-req-totp", policy.secondary().totp());
         Optional.ofNullable(policy.secondary().requiredSigner())
                 .ifPresent(signer -> flags.put("--secondary-req-ext-jwt-signer", signer.value()));
-        flags.put(flag, value);
+        flags.put(flag, true);
         String name = fixes().unusedName(AuthPolicies.TYPE, AuthPolicies.BY_NAME, identity.name(), "login");
         List<String> create = new ArrayList<>(List.of("edge", "create", "auth-policy", name));
         flags.forEach((option, set) -> {

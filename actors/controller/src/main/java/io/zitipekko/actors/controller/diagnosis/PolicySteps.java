@@ -58,9 +58,9 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         if (may(identity, PolicyType.DIAL)) {
             return DIAL_POLICY.ok("policy " + policies(grants.stream()) + " lets " + what);
         }
-        return DIAL_POLICY
-                .failed("no Dial policy " + (grants.isEmpty() ? "" : "without posture checks ") + "lets " + what)
-                .fix("Allow it:", fixes().allow(PolicyType.DIAL, Optional.of(identity), service, List.of()));
+        Step fault = DIAL_POLICY.failed(
+                "no Dial policy " + (grants.isEmpty() ? "" : "without posture checks ") + "lets " + what);
+        return fixes().allow(fault, "Allow it:", PolicyType.DIAL, Optional.of(identity), service);
     }
 
     private String policies(Stream<ServicePolicyId> ids) {
@@ -171,13 +171,15 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
                 view.policies().policiesOf(service.id()).stream().filter(id -> view.get(ServicePolicies.TYPE, id)
                         .filter(policy -> policy.type() == PolicyType.BIND)
                         .isPresent()));
-        return BIND_POLICY
-                .failed("no Bind policy lets anybody host " + quoted(service.name())
-                        + (idle.isEmpty() ? "" : ": " + idle + " selects no identity that can"))
-                .fix(
+        Step fault = BIND_POLICY.failed("no Bind policy lets anybody host " + quoted(service.name())
+                + (idle.isEmpty() ? "" : ": " + idle + " selects no identity that can"));
+        return fixes().allow(
+                        fault,
                         lastHost.map(host -> "Allow " + quoted(host.name()) + ", which hosted it last:")
                                 .orElse("Allow its host, with that identity's name in place of HOST:"),
-                        fixes().allow(PolicyType.BIND, lastHost, service, List.of()));
+                        PolicyType.BIND,
+                        lastHost,
+                        service);
     }
 
     Step host(Identity dialer, String instance) {

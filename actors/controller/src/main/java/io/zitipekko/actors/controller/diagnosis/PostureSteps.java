@@ -6,7 +6,6 @@ import static io.zitipekko.actors.controller.diagnosis.Step.Kind.POSTURE;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
@@ -65,11 +64,7 @@ record PostureSteps(ModelView view, Identity identity, Service service, boolean 
         for (PostureCheck check : checks) {
             Step step = step(check, device);
             if (step.result() == Step.Result.FAILED) {
-                List<PostureCheck> others =
-                        checks.stream().filter(other -> !other.equals(check)).toList();
-                steps.add(step.fix(
-                        "Change the device so that it passes, or exempt this identity from the check:",
-                        new Fixes(view).allow(PolicyType.DIAL, Optional.of(identity), service, others)));
+                steps.add(step.fix("Change the device so that it passes."));
                 break;
             }
             steps.add(step);

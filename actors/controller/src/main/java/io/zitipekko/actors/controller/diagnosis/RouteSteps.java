@@ -23,6 +23,7 @@ import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.refusal.PlainText;
+import io.zitipekko.transport.text.RefusalText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -40,6 +41,7 @@ record RouteSteps(
         FabricDirectory fabric,
         TrialDials trials,
         TrialQuota quota,
+        DialResults dials,
         Question question,
         Service service) {
 
@@ -199,6 +201,10 @@ record RouteSteps(
         boolean datagrams = terminator.address().startsWith("udp:")
                 || target(Optional.ofNullable(terminator.hostId())).datagrams();
         return trials.attempt(dial, chosen).thenApply(result -> {
+            result.map(failure -> PlainText.of(RefusalText.reason(failure.reason())))
+                    .ifPresentOrElse(
+                            reason -> dials.failed(service.id().value(), reason),
+                            () -> dials.succeeded(service.id().value()));
             if (result.isEmpty() && VerifiedServices.requires(view, service)) {
                 // The identity itself has dialed with a proof before it asks.
                 return question.ownSession().isPresent() && !datagrams
@@ -214,11 +220,7 @@ record RouteSteps(
                         ? TARGET.unknown(host + udp).own("the host" + udp)
                         : TARGET.ok(host + " accepted a trial connection");
             }
-            String reason = result.get()
-                    .reason()
-                    .replaceFirst(
-                            "(?s)^failed to establish connection with terminator address \\S+ error: \\((.*)\\)$",
-                            "$1");
+            String reason = RefusalText.reason(result.get().reason());
             return result.get().router().equals(terminator.routerId())
                     ? TARGET.failed(host + " failed: " + PlainText.of(reason))
                             .fix("Start the server behind this host, or correct the address that the host connects to.")

@@ -40,7 +40,10 @@ public record Step(
         BIND_POLICY("the service may be hosted", "nobody may host the service"),
         HOST("a host is online", "no host is online for this dial"),
         PATH("the routers have a path to the host", "the routers have no path to the host"),
-        TARGET("the host accepted a trial connection", "the host did not accept a trial connection");
+        TARGET("the host accepted a trial connection", "the host did not accept a trial connection"),
+        /** These two appear only if they do not hold. */
+        ADDRESS("the address leads to the service", "another service has the same address"),
+        CLIENT("you are connected", "you are not connected");
 
         private final String holds;
         private final String fails;

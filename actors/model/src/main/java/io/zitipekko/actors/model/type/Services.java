@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The entity type of services (protocol/06 section 6.2). */
 public final class Services {
+    /** The tag of the entities that {@code expose} has made for a service. Its value is the service's name. */
+    public static final String EXPOSED_TAG = "exposedService";
+
     public static final Key<Service> BY_NAME = new Key<>("name", service -> FieldRules.optional(service.name()));
     public static final Key<Service> BY_CONFIG = new Key<>(
             "configs",

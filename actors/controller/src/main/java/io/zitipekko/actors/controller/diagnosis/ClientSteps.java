@@ -1,0 +1,64 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.transport.control.EdgeTls;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** What keeps a client's programs from a service although the network would carry the dial. A step that holds is left out. */
+record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Service service) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int MOST_ROUTERS = 4;
+
+    /** @param routers those that the identity is connected to */
+    CompletionStage<List<Step>> all(Collection<RouterId> routers) {
+        return connection(routers).thenApply(client -> Stream.concat(address().stream(), client.stream())
+                .toList());
+    }
+
+    private Optional<Step> address() {
+        return new HiddenServices(view, Optional.of(question.identity()))
+                .of(service)
+                .filter(any -> question.address().isEmpty())
+                .map(rival -> Step.Kind.ADDRESS
+                        .failed(Names.quoted(service.name()) + " " + rival.text())
+                        .open()
+                        .fix("Give one of them another name or port. Only applications with an SDK reach both."));
+    }
+
+    private CompletionStage<Optional<Step>> connection(Collection<RouterId> routers) {
+        Identity identity = question.identity();
+        if (question.ownSession().isPresent() || PolicySteps.isRouter(identity)) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        String name = Names.quoted(identity.name());
+        if (routers.isEmpty() && !fabric.isConnected(identity.id())) {
+            // No failure: an application connects only when it dials.
+            return CompletableFuture.completedStage(Optional.of(Step.Kind.CLIENT
+                    .unknown(name + " is offline: it is connected to no router")
+                    .fix("It is offline. Start its application, or its tunneler:", "up")));
+        }
+        String asked = EdgeTls.RESPONDS + identity.id().value();
+        // A router that does not know the question, or does not answer, proves nothing.
+        return routers.stream()
+                .limit(MOST_ROUTERS)
+                .map(router -> fabric.inspect(router, List.of(asked), TIMEOUT)
+                        .handle((answer, failure) -> failure == null
+                                && "false".equals(answer.values().get(asked))))
+                .reduce((one, other) -> one.thenCombine(other, Boolean::logicalAnd))
+                .orElse(CompletableFuture.completedStage(false))
+                .thenApply(silent -> Optional.of(Step.Kind.CLIENT
+                                .unknown(name + " does not respond to its router: it is offline, or very busy")
+                                .fix("Check the network of its machine, and run there:", "status"))
+                        .filter(any -> silent));
+    }
+}
