@@ -114,7 +114,8 @@ final class ChangeList {
             if (service != null && inShortForm.getOrDefault(service, false)) {
                 continue;
             }
-            if (!all && changes.size() >= FIRST) {
+            int listed = changes.size();
+            if (!all && listed >= FIRST) {
                 unlisted++;
             } else if (service == null
                     || !inShortForm.computeIfAbsent(service, first -> addShortForm(changes, first, exposedAfter))) {
@@ -125,8 +126,21 @@ final class ChangeList {
                         item.was() == null ? null : item.was().written(forms, before),
                         item.is() == null ? null : item.is().written(forms, after));
             }
+            if (changes.size() > listed) {
+                addOwner(changes.get(listed).withObjectProperty("fields"), item);
+            }
         }
         report.put("unlisted", unlisted);
+    }
+
+    private static void addOwner(ObjectNode fields, Item item) {
+        if (item.was() != null && item.is() != null) {
+            String from = Ownership.file(item.was().entity());
+            String to = Ownership.file(item.is().entity());
+            if (!Objects.equals(from, to)) {
+                fields.putObject("owner").put("from", from).put("to", to);
+            }
+        }
     }
 
     private boolean addShortForm(ArrayNode changes, String service, Exposures exposedAfter) {

@@ -60,6 +60,10 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
     static Optional<Exposure> read(String service, JsonNode given, Findings findings) {
         Place at = place(service);
         int before = findings.count();
+        // Tools for YAML 1.1 read the key 'on' as a boolean, and write it back so.
+        if (given instanceof ObjectNode keys && keys.has("true") && !keys.has("on")) {
+            keys.set("on", keys.remove("true"));
+        }
         if (!(SHAPE.checked(given.isNull() ? Json.object() : given, at, findings) instanceof ObjectNode fields)
                 || !fields.has("to")) {
             return Optional.empty();

@@ -55,7 +55,7 @@ final class NetworkExport {
         return file;
     }
 
-    private static boolean isLeftOut(Entity entity, ObjectNode fields) {
+    static boolean isLeftOut(Entity entity, ObjectNode fields) {
         if (entity instanceof Identity identity) {
             // An apply would bring back an ephemeral identity after its deletion.
             if (Ephemeral.timeout(identity).isPresent()) {

@@ -2,6 +2,7 @@ package io.zitipekko.api.management.network;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.api.http.Json;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ final class Ownership {
     static final String FILE = "networkFile";
 
     /** The service in short form that the entity is a part of. */
-    static final String EXPOSED = "exposedService";
+    static final String EXPOSED = Services.EXPOSED_TAG;
 
     private Ownership() {}
 
@@ -27,7 +28,7 @@ final class Ownership {
     }
 
     /**
-     * The tags of an entry with these two. A file never takes over an entity that exists.
+     * The tags of an entry with these two. An entity that exists keeps its owner.
      *
      * @param creator the file that owns the entity if it is new
      */

@@ -17,13 +17,20 @@ import java.util.zip.GZIPInputStream;
  *
  * @param file the network file as JSON
  * @param prune deletes what this file has created and no longer has
+ * @param adopt makes the file the owner of what it would keep; see {@link Kept}
  * @param createOnly leaves existing entities alone, as {@code ziti ops import} does
  * @param merge a service in short form keeps the values of the keys that the file lacks
  * @param unexpose services in short form to delete
  * @param all lists every change instead of the first ones
  */
 record PlanRequest(
-        JsonNode file, boolean prune, boolean createOnly, boolean merge, List<String> unexpose, boolean all) {
+        JsonNode file,
+        boolean prune,
+        boolean adopt,
+        boolean createOnly,
+        boolean merge,
+        List<String> unexpose,
+        boolean all) {
     /** The field with a file that is too long for a request: its JSON, compressed with gzip, in Base64. */
     static final String COMPRESSED = "gzippedFile";
 
@@ -40,6 +47,7 @@ record PlanRequest(
         return new PlanRequest(
                 file,
                 flag(body, "prune"),
+                flag(body, "adopt"),
                 flag(body, "createOnly"),
                 flag(body, "merge"),
                 body.hasNonNull("unexpose") ? Fields.texts("unexpose", body.path("unexpose")) : List.of(),

@@ -22,6 +22,7 @@ import io.zitipekko.api.management.entity.Reading;
 import io.zitipekko.transport.identity.pem.Pem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -73,11 +74,20 @@ final class Planner {
         List<Exposure> exposed = new ArrayList<>();
         file.exposed().forEach((service, given) -> expose(service, given).ifPresent(exposed::add));
         request.unexpose().forEach(this::unexpose);
-        if (request.prune()) {
-            prune();
+        Kept kept = new Kept(file, sections, reading.view());
+        if ((request.prune() || request.adopt()) && file.name() == null) {
+            findings.problem(
+                    Place.FILE,
+                    (request.prune() ? "--prune" : "--adopt")
+                            + " needs to know what this file has created: give it a line such as 'name: office'");
+        } else if (request.prune()) {
+            kept.prunable(request.adopt()).forEach(deletions::add);
         }
         putAll();
         deletions.carryOut(sections.all());
+        if (request.adopt() && findings.count() == 0) {
+            kept.adoptable().forEach(this::adopt);
+        }
         checkSize(draft.outcomes().size());
         checkCaller();
         FileTests tests = new FileTests(file.tests(), references, findings);
@@ -86,6 +96,7 @@ final class Planner {
         if (findings.count() == 0) {
             new Warnings(sections, draft.entities(), findings).check(file, exposed);
             describe(report, tests, exposed);
+            kept.addTo(report, request);
         }
         findings.addTo(report);
         return new Plan(draft.changes(), report, findings.count() == 0);
@@ -147,18 +158,25 @@ final class Planner {
         }
     }
 
-    private void prune() {
-        String owner = file.name();
-        if (owner == null) {
-            findings.problem(
+    /** Tags what the file takes over and does not delete. The entity is written as it is then. */
+    private <E extends Entity> void adopt(Stored<E> before) {
+        time.check();
+        Section<E> section = before.section();
+        draft.entities().get(section.type(), before.entity().id()).ifPresent(stored -> {
+            Entry entry = new Entry(
+                    section.key(),
+                    section.name().apply(stored),
+                    forms.written(section, stored, draft.entities()),
                     Place.FILE,
-                    "--prune needs to know what this file has created: give it a line such as 'name: office'");
-            return;
-        }
-        Stored.all(sections, reading.view())
-                .filter(stored -> owner.equals(Ownership.file(stored.entity())) && !isDeclared(stored))
-                .filter(stored -> !file.exposed().containsKey(Ownership.exposed(stored.entity())))
-                .forEach(deletions::add);
+                    false,
+                    null,
+                    Map.of());
+            forms.body(entry, stored, null, references).ifPresent(body -> {
+                body.withObjectProperty("tags").put(Ownership.FILE, file.name());
+                draft.add(new Change.Put<>(
+                        section.type(), section.resource().entity(body, stored, reading.now()), stored));
+            });
+        });
     }
 
     private boolean isDeclared(Stored<?> stored) {
@@ -355,7 +373,7 @@ final class Planner {
 
     private void warnIfOfOtherFile(Entity stored, Place at, String what) {
         String owner = Ownership.file(stored);
-        if (owner != null && !owner.equals(file.name())) {
+        if (owner != null && !owner.equals(file.name()) && !request.adopt()) {
             findings.warning(
                     at, what + " comes from the network file '" + owner + "', whose next apply undoes this change");
         }

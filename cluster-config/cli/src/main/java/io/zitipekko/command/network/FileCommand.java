@@ -32,8 +32,14 @@ public abstract class FileCommand implements Callable<Integer> {
 
     @Option(
             names = "--prune",
-            description = "Also delete what an earlier apply of this file created and the file no longer has.")
+            description = "Also delete what this file owns and no longer has. It owns what it has created or adopted.")
     boolean prune;
+
+    @Option(
+            names = "--adopt",
+            description =
+                    "Make this file the owner of what other commands have created, such as 'invite' and 'expose'.")
+    boolean adopt;
 
     @Option(names = "--all", description = "List every change, and more names, instead of the first ones.")
     boolean all;
@@ -76,8 +82,10 @@ public abstract class FileCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         NetworkYaml.Document document = NetworkYaml.read(file);
-        ObjectNode request =
-                NetworkApi.request(document.content()).put("prune", prune).put("all", all);
+        ObjectNode request = NetworkApi.request(document.content())
+                .put("prune", prune)
+                .put("adopt", adopt)
+                .put("all", all);
         return send(
                 new NetworkApi(SavedLogin.load()),
                 document,
@@ -125,7 +133,13 @@ public abstract class FileCommand implements Callable<Integer> {
                     + document.yaml().oddSpace().map(hint -> "; " + hint).orElse(""));
         }
         if (!json.isRequested()) {
+            if (!request.path("createOnly").asBoolean()) {
+                output.printKept();
+            }
             output.printSummary();
+            if (request.path("adopt").asBoolean() && !report.has("kept")) {
+                throw new CommandFailure("nothing was adopted: --adopt needs a newer controller");
+            }
             if (apply) {
                 printNextSteps(output, request.path("createOnly").asBoolean());
             }

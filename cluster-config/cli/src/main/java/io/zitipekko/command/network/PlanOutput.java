@@ -154,6 +154,22 @@ final class PlanOutput {
         }
     }
 
+    /** What stays in the network although the file does not have it. */
+    void printKept() {
+        printKept("unpruned", "Kept, no longer in this file: %s. --prune deletes them.");
+        printKept(
+                "unowned", "Kept, not owned by this file: %s. --adopt takes them over, and with --prune deletes them.");
+        printKept("vital", "Kept, not owned by this file: %s. Only 'delete' removes such routers and administrators.");
+    }
+
+    private void printKept(String reason, String sentence) {
+        JsonNode kept = report.path("kept").path(reason);
+        if (kept.path("count").asLong() > 0) {
+            println(sentence.formatted(
+                    names(kept.path("names"), kept.path("count").asLong(), "entities")));
+        }
+    }
+
     /** The last line for a file without problems. */
     void printSummary() {
         JsonNode counts = report.path("counts");

@@ -57,7 +57,7 @@ final class YamlOutput {
                 return plain(Tag.NULL, "");
             }
             List<NodeTuple> fields = value.properties().stream()
-                    .map(field -> new NodeTuple(key(field.getKey(), depth), node(field.getValue(), depth + 1)))
+                    .map(field -> new NodeTuple(text(field.getKey()), node(field.getValue(), depth + 1)))
                     .toList();
             return new MappingNode(Tag.MAP, fields, DumperOptions.FlowStyle.BLOCK);
         }
@@ -77,11 +77,6 @@ final class YamlOutput {
                         ? Tag.NULL
                         : value.isBoolean() ? Tag.BOOL : value.isIntegralNumber() ? Tag.INT : Tag.FLOAT,
                 value.asText());
-    }
-
-    /** The library would quote the short form's key {@code on}, which is a boolean in YAML 1.1. */
-    private static Node key(String key, int depth) {
-        return depth == 2 && key.equals("on") ? plain(Tag.BOOL, key) : text(key);
     }
 
     private static Node text(String text) {

@@ -2,6 +2,7 @@ package io.zitipekko.command.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.command.CommandLines;
 import io.zitipekko.command.edge.AdministeredNetwork;
@@ -12,6 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,7 +57,8 @@ class NetworkFileIT {
             assertThat(dialed.getInputStream().read()).isEqualTo(7);
             String exported = run("export");
             assertThat(exported)
-                    .contains("expose:\n  db:\n    on: db1\n    to: 127.0.0.1:5432\n    allow: '#staff'\n", "  db1:\n");
+                    .contains(
+                            "expose:\n  db:\n    'on': db1\n    to: 127.0.0.1:5432\n    allow: '#staff'\n", "  db1:\n");
             assertThat(run("apply", file(exported))).isEqualTo("No changes.\n");
             String edited = file(exported.replace("roleAttributes: [staff]", "roleAttributes: [former]"));
 
@@ -70,6 +73,52 @@ class NetworkFileIT {
         }
         assertThat(run("unexpose", "db")).contains("- expose db");
         assertThat(run("export")).doesNotContain("expose:", "db.");
+    }
+
+    @Test
+    void aFileListsWhatItKeepsAndAdoptsItOnRequest() throws IOException {
+        network.enrollIdentity("wiki1");
+        network.enrollIdentity("bob");
+        run("expose", "wiki", "--on", "wiki1", "--to", "8000", "--allow", "bob");
+        run("expose", "blog", "--on", "wiki1", "--to", "8001", "--allow", "wiki1");
+        assertThat(run("plan", "--adopt", "--prune", file("name: small\n")))
+                .as("a small file never adopts the routers")
+                .containsPattern("Kept, not owned by this file: edge-router .*Only 'delete'")
+                .doesNotContain("- edge-router ");
+        String exported = run("export", "--name", "first");
+        String without = exported.replace("  bob:\n", "").replaceFirst("  wiki:\n(    .*\n)+", "");
+        try (ZitiSockets host = ZitiSockets.connect(network.home().identityFile("wiki1"));
+                ZitiSockets bob = ZitiSockets.connect(network.home().identityFile("bob"));
+                ServerSocket server = await("the router knows the policy")
+                        .ignoreExceptions()
+                        .until(() -> host.listen("wiki"), Objects::nonNull);
+                Socket dialed = bob.dial("wiki");
+                Socket accepted = server.accept()) {
+            assertThat(run("apply", "--prune", file(without)))
+                    .contains("Kept, not owned by this file: identity bob, service wiki. --adopt", "No changes.");
+            assertThat(run("apply", "--adopt", file(without)))
+                    .contains("~ expose wiki\n    owner: (not set) -> first", "Nobody gains or loses")
+                    .contains("Kept, no longer in this file: identity bob, service wiki. --prune");
+            dialed.setSoTimeout(30_000);
+            accepted.getOutputStream().write(7);
+            assertThat(dialed.getInputStream().read())
+                    .as("adopting closes no connection")
+                    .isEqualTo(7);
+        }
+        assertThat(run("export", "--name", "first"))
+                .as("only the owner has changed")
+                .isEqualTo(exported);
+
+        String renamed = file(without.replace("name: first", "name: second"));
+        assertThat(run("apply", "--prune", renamed))
+                .contains("Kept, not owned by this file: identity bob, service wiki.");
+        assertThat(run("apply", "--adopt", "--prune", renamed))
+                .contains("- identity bob", "- expose wiki", "first -> second");
+        assertThat(run("apply", "--adopt", "--prune", renamed)).isEqualTo("No changes.\n");
+        assertThat(run("plan", file(without.replace("'on':", "true:"))))
+                .as("as YAML 1.1 writes it")
+                .endsWith("No changes.\n");
+        run("unexpose", "blog");
     }
 
     @Test
@@ -118,7 +167,7 @@ class NetworkFileIT {
                     "the router knows the new policies, although they were too many for a change set",
                     () -> catchThrowable(() -> late.dial("app-7")).getMessage().contains("no terminators"));
         }
-        assertThat(run("plan", large)).isEqualTo("No changes.\n");
+        assertThat(run("plan", large)).endsWith("\nNo changes.\n");
         assertThat(run("apply", "--prune", file("name: large\n"))).contains("20,000 deleted");
     }
 
