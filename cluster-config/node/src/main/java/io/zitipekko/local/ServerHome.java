@@ -7,6 +7,7 @@ import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.controller.StoreCopy;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
@@ -104,13 +105,20 @@ public record ServerHome(Path folder) {
         write(pki, FIRST_CONTROLLER, address, routerPort, "");
     }
 
-    /** Writes the files of a server that joins a cluster. Its name is random, so that it never is that of a removed member. */
+    /** Writes the files of a server that joins a cluster. Its name has a random part, so that it never is that of a removed member. */
     public void join(JoinFile network, TransportAddress address, int routerPort, int clusterPort) {
         NetworkPki pki = new NetworkPki(emptyPki(), network.trustDomain());
         network.writeAuthorities(pki.folder());
         String member = MinimalConfigs.member(
                 TransportAddress.tls(address.host(), clusterPort), List.of(TransportAddress.parse(network.peer())));
-        write(pki, "ctrl-" + randomHex(3), address, routerPort, member);
+        write(pki, "ctrl-" + label(address.host()) + "-" + randomHex(2), address, routerPort, member);
+    }
+
+    /** net2 for net2.example.com, and 10-0-0-2 for 10.0.0.2. */
+    private static String label(String host) {
+        String label = (IpLiteral.parse(host).isPresent() ? host : host.replaceFirst("\\..*", ""))
+                .replaceAll("[^a-z0-9]+", "-");
+        return label.substring(0, Math.min(label.length(), 32));
     }
 
     private PkiFolder emptyPki() {

@@ -63,7 +63,10 @@ public final class IdentityJson {
                                 ? fabric.router(new RouterId(id))
                                 : Optional.empty()));
         hosting(out, identity);
-        boolean connected = fabric.isConnected(identity.id());
+        // A router's tunneler is inside the router.
+        boolean connected = identity.type().equals(Identities.TYPE_ROUTER)
+                ? fabric.router(new RouterId(id)).isPresent()
+                : fabric.isConnected(identity.id());
         out.put("hasApiSession", view.count(ApiSessions.TYPE, ApiSessions.BY_IDENTITY, id) > 0);
         out.put("hasEdgeRouterConnection", connected);
         out.put("edgeRouterConnectionStatus", connected ? "online" : "offline");

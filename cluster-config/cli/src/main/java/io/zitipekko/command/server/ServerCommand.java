@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -86,12 +87,13 @@ public final class ServerCommand implements Callable<Integer> {
             throw new CommandFailure(files.folder() + " has no network yet: to create one, add --address with the name"
                     + " at which other machines reach this one");
         }
+        Optional<Runnable> creation = files.exists() ? Optional.empty() : Optional.of(creation(files));
         Closeable lock = files.lock();
         try (lock) {
             if (files.exists()) {
                 check(files);
             } else {
-                create(files);
+                creation.orElseThrow().run();
             }
             return new RunningServer(files, routerPort).run();
         } catch (ConfigException e) {
@@ -101,21 +103,24 @@ public final class ServerCommand implements Callable<Integer> {
         }
     }
 
-    private void create(ServerHome files) {
+    /** Checks the options of a first run before anything is written. */
+    private Runnable creation(ServerHome files) {
         TransportAddress own = AddressOption.read(address, AddressOption.CONTROLLER_PORT);
         int router = Objects.requireNonNullElse(routerPort, AddressOption.ROUTER_PORT);
         Set<Integer> taken = new HashSet<>();
         requireFree(own.port(), taken, "--address HOST:PORT");
         requireFree(router, taken, "--router-port");
         if (join == null) {
-            files.create(own, router, Passwords.random());
-            return;
+            return () -> files.create(own, router, Passwords.random());
         }
         int cluster = Objects.requireNonNullElse(clusterPort, CLUSTER_PORT);
         requireFree(cluster, taken, "--cluster-port");
-        files.join(JoinFile.read(join), own, router, cluster);
-        System.out.println("joining the cluster: the other servers must reach this one at TCP ports " + own.port()
-                + " and " + cluster + ". " + join + " is no longer needed here: delete it");
+        JoinFile network = JoinFile.read(join);
+        return () -> {
+            files.join(network, own, router, cluster);
+            System.out.println("joining the cluster: the other servers must reach this one at TCP ports " + own.port()
+                    + " and " + cluster + ". " + join + " is no longer needed here: delete it");
+        };
     }
 
     /** @param taken the ports that this server has chosen so far */

@@ -8,11 +8,14 @@ import static io.zitipekko.command.edge.list.Field.time;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.edge.EntityKind;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The columns of each kind of entity. No table shows a token. */
@@ -31,7 +34,13 @@ final class EntityTables {
     private static final Field ROUTER_ROLES = roles("ROUTERS", "edgeRouterRoles");
     private static final Field ROUTER_STATE = Field.of("STATE", EntityTables::routerState);
     private static final Field ROUTER_ENROLLED = at("ENROLLED", "/isVerified");
-    private static final Field VERSION = at("VERSION", "/versionInfo/version");
+    private static final Field VERSION = Field.of("VERSION", EntityTables::version);
+
+    /** Ours report the OpenZiti release that they are compatible with, and their own as the revision. */
+    private static final Pattern OWN_VERSION = Pattern.compile("(ziti-pekko-.+?)(-g\\p{XDigit}+.*|\\+.*)?");
+    /** What controllers assume by default for a link until it is measured. */
+    private static final long UNMEASURED_NANOS = Duration.ofSeconds(65).toNanos();
+
     private static final Field TRANSIT =
             Field.of("TRANSIT", router -> router.path("noTraversal").asBoolean() ? "no" : "yes");
 
@@ -275,7 +284,12 @@ final class EntityTables {
     private static String latency(JsonNode link) {
         long nanos = Math.max(
                 link.path("sourceLatency").asLong(), link.path("destLatency").asLong());
-        return String.format(Locale.ROOT, "%.1f ms", nanos / 1e6);
+        return nanos == UNMEASURED_NANOS ? "not measured yet" : String.format(Locale.ROOT, "%.1f ms", nanos / 1e6);
+    }
+
+    private static String version(JsonNode node) {
+        Matcher own = OWN_VERSION.matcher(node.at("/versionInfo/revision").asText());
+        return own.matches() ? own.group(1) : node.at("/versionInfo/version").asText();
     }
 
     private static String joined(JsonNode list, String field, String separator) {
