@@ -4,6 +4,7 @@ import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
+import org.jspecify.annotations.Nullable;
 
 /** The socket calls of the C library. Call {@link #link} first. */
 public final class LibC {
@@ -14,6 +15,7 @@ public final class LibC {
     public static final int SOCK_DGRAM = 2;
     public static final int CLOEXEC = 0x80000;
     public static final int SOL_SOCKET = 1;
+    public static final int SO_REUSEADDR = 2;
     public static final int SO_RCVBUF = 8;
     public static final int SO_MARK = 36;
     public static final int IP = 0;
@@ -77,6 +79,10 @@ public final class LibC {
     public static native int dup3(int from, int to, int flags) throws LastErrorException;
 
     public static native int close(int socket);
+
+    public static native int getaddrinfo(String name, @Nullable String service, int[] hints, long[] found);
+
+    public static native void freeaddrinfo(Pointer found);
 
     static native int getsockname(int socket, Pointer address, int[] length) throws LastErrorException;
 

@@ -100,19 +100,23 @@ public final class TcpSocket {
 
     /** The kernel still delivers what was written. */
     public void close() {
-        watch.close();
+        // A listener may have made a reset the default.
+        close(-1);
     }
 
     /** Drops what is not sent yet, and shows the peer that the connection has failed. Does nothing after {@link #close}. */
     void reset() {
-        if (!channel.isOpen()) {
-            return;
-        }
+        close(0);
+    }
+
+    private void close(int linger) {
         try {
-            channel.setOption(StandardSocketOptions.SO_LINGER, 0);
+            if (channel.isOpen()) {
+                channel.setOption(StandardSocketOptions.SO_LINGER, linger);
+            }
         } catch (IOException e) {
-            LOG.debug("the connection to {} cannot be reset: {}", remote, e.toString());
+            LOG.debug("the connection to {} has no options: {}", remote, e.toString());
         }
-        close();
+        watch.close();
     }
 }
