@@ -328,7 +328,7 @@ final class RouterConfigReaderTest {
                 .orElseThrow();
 
         assertThat(settings.lanInterfaces()).containsExactly("eth1", "eth2");
-        assertThat(settings.pool()).hasToString("198.18.0.0/15");
+        assertThat(settings.pools().get(0)).hasToString("198.18.0.0/15");
         assertThat(settings.nameServer())
                 .hasToString("NameServerSettings[addresses=[/192.168.1.1:53, /0.0.0.0:5353],"
                         + " upstreams=[tcp://10.0.0.2:53], mode=PARALLEL, unanswerable=SERVFAIL]");

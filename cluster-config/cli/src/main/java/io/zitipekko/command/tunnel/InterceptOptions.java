@@ -24,7 +24,7 @@ public final class InterceptOptions {
             names = {"-d", "--dnsSvcIpRange"},
             paramLabel = "CIDR",
             description = "Network from which names get their addresses. Repeat it to add one for IPv6 (default: "
-                    + PoolRange.DEFAULT + ").")
+                    + PoolRange.DEFAULT + ", or 198.18.0.0/15 if a route leads into that).")
     List<String> pools = List.of();
 
     @Option(
@@ -49,9 +49,17 @@ public final class InterceptOptions {
     @Option(
             names = "--systemResolver",
             paramLabel = "MODE",
-            description = "How the system is made to ask the name server: auto, exclusive (as the only one in"
-                    + " resolv.conf), intercept or none (default: auto).")
+            description = "How the system is made to ask the name server: auto, intercept (port 53 of its name"
+                    + " servers), file (first in resolv.conf), exclusive (the only one there) or none (default: auto).")
     String systemResolver = "";
+
+    @Option(
+            names = "--ownLan",
+            paramLabel = "MODE",
+            description =
+                    "For a network on a link of this machine that a service has too: direct or intercept (default:"
+                            + " direct).")
+    String ownLan = "";
 
     @Option(
             names = "--lanIf",
@@ -79,13 +87,22 @@ public final class InterceptOptions {
             throw new CommandFailure("--udpIdleTimeout: " + udpIdleSeconds + " (expected: 1 to 86400)");
         }
         Map<String, List<String>> values = Map.of(
-                "resolver", resolvers,
-                "dnsSvcIpRange", pools,
-                "dnsUpstream", upstreams,
-                "dnsUpstreamMode", List.of(upstreamMode),
-                "dnsUnanswerable", List.of(unanswerable),
-                "systemResolver", List.of(systemResolver),
-                "lanIf", lanInterfaces);
+                "resolver",
+                resolvers,
+                "dnsSvcIpRange",
+                pools,
+                "dnsUpstream",
+                upstreams,
+                "dnsUpstreamMode",
+                List.of(upstreamMode),
+                "dnsUnanswerable",
+                List.of(unanswerable),
+                "systemResolver",
+                List.of(systemResolver),
+                "ownLan",
+                List.of(ownLan),
+                "lanIf",
+                lanInterfaces);
         try {
             return InterceptionSettings.parse(
                     name -> values.getOrDefault(name, List.of()),

@@ -153,7 +153,8 @@ final class TunnelRunIT {
 
     private static List<String> tunnelRun(String... options) {
         List<String> command = java(Main.class, "tunnel", "run", "-i", folder + "/alice.json");
-        command.addAll(List.of("--state-dir", folder + "/laptop", "-d", "100.64.0.1/10,fd64::/64"));
+        command.addAll(
+                List.of("--state-dir", folder + "/laptop", "-d", "100.64.0.1/10,fd64::/64", "--ownLan", "intercept"));
         command.addAll(List.of(options));
         return command;
     }
@@ -301,7 +302,7 @@ final class TunnelRunIT {
             curl(laptop, "late.test 198.51.100.1");
             Duration took = Duration.ofNanos(System.nanoTime() - created);
             admin("edge delete service late");
-            eventually(laptop, "! getent hosts late.test && ! nft list ruleset | grep 198.51.100.1");
+            eventually(laptop, "! getent hosts late.test && ! nft -t list ruleset | grep 198.51.100.1");
 
             assertThat(took).as("well before a poll would find it").isLessThan(Duration.ofSeconds(10));
             open.send("after").awaitLine("after");
@@ -339,7 +340,9 @@ final class TunnelRunIT {
         assertThat(desktop.run("dig +short TXT web.corp.test")).isEqualTo("\"inside\"");
         router.handle().destroy();
         router.finish();
-        assertThat(gateway.run("nft list ruleset; cat /etc/resolv.conf")).isEqualTo(RESOLV_CONF);
+        assertThat(gateway.run("nft list tables; cat /etc/resolv.conf"))
+                .as("the desktop may still send datagrams")
+                .isEqualTo("table inet ziti_pekko_guard\n" + RESOLV_CONF);
     }
 
     @Test

@@ -54,6 +54,7 @@ public final class TunnelSection {
                     "dnsUpstreamMode",
                     "dnsUnanswerable",
                     "systemResolver",
+                    "ownLan",
                     "lanIf");
         }
         if (!mode.equals("proxy") && options.has("services")) {

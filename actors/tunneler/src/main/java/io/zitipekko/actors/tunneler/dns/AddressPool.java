@@ -7,12 +7,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,16 +36,14 @@ public final class AddressPool implements AutoCloseable {
     static final Duration HOLD = Duration.ofHours(1);
     private static final Duration BETWEEN_SWEEPS = Duration.ofSeconds(10);
 
-    private final PoolRange ipv4;
     private final Optional<PoolRange> ipv6;
     private final InstantSource clock;
     private final Optional<AddressFile> file;
-    private final int slots;
-    private final int capacity;
     private final Map<String, Entry> byName = new ConcurrentHashMap<>();
     private final Map<Integer, Entry> bySlot = new ConcurrentHashMap<>();
     private final AtomicLong refused = new AtomicLong();
     private final LogOnce full;
+    private volatile PoolRange ipv4;
     private volatile WantedNames wanted = WantedNames.NONE;
 
     // Guarded by this.
@@ -62,8 +64,6 @@ public final class AddressPool implements AutoCloseable {
         this.ipv4 = ipv4;
         this.ipv6 = ipv6;
         this.clock = clock;
-        this.slots = Math.min(ipv4.slots(), ipv6.orElse(ipv4).slots());
-        this.capacity = Math.min(slots, MAX_NAMES);
         this.full = LogOnce.every(Duration.ofMinutes(10), clock);
         this.file = file.map(path -> new AddressFile(path, this::lines));
         this.file.ifPresent(saved -> restore(saved.read()));
@@ -77,14 +77,35 @@ public final class AddressPool implements AutoCloseable {
         return ipv6;
     }
 
+    /** The IPv4 range, then the IPv6 range if any. */
+    public List<PoolRange> ranges() {
+        return Stream.concat(Stream.of(ipv4), ipv6.stream()).toList();
+    }
+
+    /** Gives all names new addresses, from another IPv4 range. */
+    public synchronized void moveTo(PoolRange range) {
+        byName.clear();
+        bySlot.clear();
+        perWildcard.clear();
+        underWildcards = 0;
+        ipv4 = range;
+        want(wanted);
+    }
+
+    /** Gives plain names their addresses before they are wanted. */
+    public synchronized Map<String, List<InetAddress>> reserve(Set<String> names) {
+        Map<String, List<InetAddress>> reserved = new LinkedHashMap<>();
+        // Sorted, so that a collision ends the same way at each start.
+        for (String name : new TreeSet<>(names)) {
+            reserved.put(name, addressesOf(assign(name, "")));
+        }
+        return reserved;
+    }
+
     /** Replaces the wanted names. Plain names get their addresses now, others at their first look-up. */
     public synchronized void want(WantedNames names) {
         wanted = names;
-        // Sorted, so that a collision ends the same way at each start.
-        names.plain().stream()
-                .filter(name -> !byName.containsKey(name))
-                .sorted()
-                .forEach(this::assign);
+        reserve(names.plain());
     }
 
     WantedNames wanted() {
@@ -93,10 +114,17 @@ public final class AddressPool implements AutoCloseable {
 
     /** The IPv4 address of a name, then its IPv6 address if any. Empty if it is not wanted, or the pool is full. */
     public List<InetAddress> addresses(String name) {
-        Entry entry = HostNames.normalized(name)
+        return addressesOf(HostNames.normalized(name)
                 .filter(wanted::covers)
-                .map(known -> Optional.ofNullable(byName.get(known)).orElseGet(() -> assign(known)))
-                .orElse(null);
+                .map(known -> Optional.ofNullable(byName.get(known)).orElseGet(() -> assign(known, wildcardOf(known))))
+                .orElse(null));
+    }
+
+    private String wildcardOf(String name) {
+        return wanted.plain().contains(name) ? "" : wanted.domainOf(name).orElse("");
+    }
+
+    private List<InetAddress> addressesOf(@Nullable Entry entry) {
         if (entry == null) {
             return List.of();
         }
@@ -135,17 +163,15 @@ public final class AddressPool implements AutoCloseable {
         file.ifPresent(AddressFile::flush);
     }
 
-    private PoolRange rangeFor(InetAddress address) {
+    public PoolRange rangeFor(InetAddress address) {
         return address.getAddress().length == 4 ? ipv4 : ipv6.orElse(ipv4);
     }
 
-    private synchronized @Nullable Entry assign(String name) {
+    private synchronized @Nullable Entry assign(String name, String wildcard) {
         Entry known = byName.get(name);
         if (known != null) {
             return known;
         }
-        String wildcard =
-                wanted.plain().contains(name) ? "" : wanted.domainOf(name).orElse("");
         if (!hasRoom(wildcard)) {
             sweep();
         }
@@ -158,17 +184,17 @@ public final class AddressPool implements AutoCloseable {
                         name,
                         ipv4,
                         size(),
-                        capacity,
-                        capacity / 2,
+                        capacity(),
+                        capacity() / 2,
                         maxPerWildcard());
             }
             return null;
         }
         // A name-based UUID is the JDK's shortest way to a hash that is the same in every release.
         UUID hash = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.US_ASCII));
-        int slot = Math.floorMod(hash.getLeastSignificantBits(), slots);
+        int slot = Math.floorMod(hash.getLeastSignificantBits(), slots());
         while (bySlot.containsKey(slot)) {
-            slot = (slot + 1) % slots;
+            slot = (slot + 1) % slots();
         }
         Entry entry = add(name, slot, wildcard);
         file.ifPresent(AddressFile::changed);
@@ -177,13 +203,22 @@ public final class AddressPool implements AutoCloseable {
 
     /** Anybody can make up names under a wildcard. So they get only half of the pool, and one wildcard a part of that. */
     private boolean hasRoom(String wildcard) {
-        return size() < capacity
+        return size() < capacity()
                 && (wildcard.isEmpty()
-                        || (underWildcards < capacity / 2 && perWildcard.getOrDefault(wildcard, 0) < maxPerWildcard()));
+                        || (underWildcards < capacity() / 2
+                                && perWildcard.getOrDefault(wildcard, 0) < maxPerWildcard()));
+    }
+
+    private int slots() {
+        return Math.min(ipv4.slots(), ipv6.orElse(ipv4).slots());
+    }
+
+    private int capacity() {
+        return Math.min(slots(), MAX_NAMES);
     }
 
     private int maxPerWildcard() {
-        return Math.min(MAX_PER_WILDCARD, capacity / 4);
+        return Math.min(MAX_PER_WILDCARD, capacity() / 4);
     }
 
     private Entry add(String name, int slot, String wildcard) {
@@ -220,7 +255,7 @@ public final class AddressPool implements AutoCloseable {
         for (AddressFile.Line line : lines) {
             int slot = ipv4.slot(line.address());
             boolean free = !bySlot.containsKey(slot) && !byName.containsKey(line.name());
-            if (slot >= 0 && slot < slots && free && hasRoom(line.wildcard())) {
+            if (slot >= 0 && slot < slots() && free && hasRoom(line.wildcard())) {
                 add(line.name(), slot, line.wildcard());
             }
         }

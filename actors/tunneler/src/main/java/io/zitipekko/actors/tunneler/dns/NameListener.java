@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.dns;
 import io.zitipekko.actors.tunneler.dns.NameServer.Transport;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.dial.Datagram;
+import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.dial.UdpSocket;
 import io.zitipekko.transport.tcp.AcceptedSocket;
 import io.zitipekko.transport.tcp.TcpListener;
@@ -22,6 +23,7 @@ import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** The UDP and TCP sockets of a {@link NameServer}. They answer only {@link Neighbors}. */
@@ -68,20 +70,31 @@ public final class NameListener {
         return opened;
     }
 
-    /** Answers the datagrams of one client, such as an intercepted one. Replies may overtake each other. */
-    public static Flow<ByteString, ByteString, NotUsed> datagrams(NameServer server) {
-        return Flow.of(ByteString.class)
-                .mapAsyncUnordered(OPEN_DATAGRAMS, query -> server.answer(query, Transport.UDP))
-                .mapConcat(reply -> reply.stream().toList());
+    /** Answers the bytes of one TCP connection. Fails after 10 s without a whole query. */
+    public static Flow<ByteString, ByteString, NotUsed> connection(
+            ClassicActorSystemProvider system, NameServer server) {
+        return DnsBytes.unframing(server.maxMessageBytes())
+                .flatMapPrefix(1, first -> Flow.of(ByteString.class)
+                        .prepend(Source.from(first))
+                        .via(
+                                first.iterator().hasNext()
+                                        ? session(
+                                                system, server, first.iterator().next())
+                                        : Flow.of(ByteString.class)))
+                .idleTimeout(IDLE)
+                .backpressureTimeout(IDLE);
     }
 
-    /** Answers the bytes of one TCP connection. Fails after 10 s without a whole query. */
-    public static Flow<ByteString, ByteString, NotUsed> connection(NameServer server) {
-        return DnsBytes.unframing(NameServer.MAX_QUERY_BYTES)
-                .idleTimeout(IDLE)
-                .mapAsyncUnordered(QUERIES_PER_CONNECTION, query -> server.answer(query, Transport.TCP))
-                .mapConcat(reply -> reply.map(DnsBytes::framed).stream().toList())
-                .backpressureTimeout(IDLE);
+    private static Flow<ByteString, ByteString, NotUsed> session(
+            ClassicActorSystemProvider system, NameServer server, ByteString first) {
+        Flow<ByteString, ByteString, NotUsed> messages = Flow.of(ByteString.class);
+        return server.passesOn(first)
+                .map(real -> messages.map(DnsBytes::framed)
+                        .via(TcpDialer.get(system.classicSystem())
+                                .dial(real.getAddress().getHostAddress(), real.getPort(), IDLE)))
+                .orElseGet(() -> messages.mapAsyncUnordered(
+                                QUERIES_PER_CONNECTION, query -> server.answer(query, Transport.TCP))
+                        .mapConcat(reply -> reply.map(DnsBytes::framed).stream().toList()));
     }
 
     /** Completes when the addresses are free. */
@@ -114,7 +127,7 @@ public final class NameListener {
     private void accept(AcceptedSocket client) {
         if (neighbors.include(client.remoteAddress().getAddress()) && connections.tryAcquire()) {
             var unused = client.flow(IDLE)
-                    .join(connection(server).via(stop.flow()))
+                    .join(connection(system, server).via(stop.flow()))
                     .run(system)
                     .closed()
                     .thenRun(connections::release);

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.dns;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.util.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,14 +73,59 @@ public final class NameServer {
     private final Forwarding forwarding;
     private final OverlayQueries overlay;
     private final Unanswerable unanswerable;
-    private final LogOnce errors = LogOnce.every(Duration.ofMinutes(10), InstantSource.system());
-    private final LogOnce failures = LogOnce.every(Duration.ofMinutes(10), InstantSource.system());
+    private final Supplier<SearchList> search;
+    private final Optional<InetSocketAddress> replaced;
+    private final LogOnce errors;
+    private final LogOnce failures;
 
     public NameServer(AddressPool pool, Forwarding forwarding, OverlayQueries overlay, Unanswerable unanswerable) {
         this.pool = pool;
         this.forwarding = forwarding;
         this.overlay = overlay;
         this.unanswerable = unanswerable;
+        this.search = () -> SearchList.NONE;
+        this.replaced = Optional.empty();
+        this.errors = LogOnce.every(Duration.ofMinutes(10), InstantSource.system());
+        this.failures = LogOnce.every(Duration.ofMinutes(10), InstantSource.system());
+    }
+
+    private NameServer(
+            NameServer base, Forwarding forwarding, Supplier<SearchList> search, Optional<InetSocketAddress> replaced) {
+        this.pool = base.pool;
+        this.forwarding = forwarding;
+        this.overlay = base.overlay;
+        this.unanswerable = base.unanswerable;
+        this.search = search;
+        this.replaced = replaced;
+        this.errors = base.errors;
+        this.failures = base.failures;
+    }
+
+    /** The same, for clients with this search list. A wildcard for one of its domains then takes no other names. */
+    public NameServer searching(Supplier<SearchList> list) {
+        return new NameServer(this, forwarding, list, replaced);
+    }
+
+    /** The same, for queries that were meant for another server. It still gets all that is no lookup, such as updates. */
+    public NameServer inPlaceOf(InetSocketAddress server, Forwarding toServer) {
+        return new NameServer(this, toServer, search, Optional.of(server));
+    }
+
+    /** The server that gets a TCP connection whose first message is this one, unless we answer it. */
+    Optional<InetSocketAddress> passesOn(ByteString first) {
+        return replaced.filter(server -> first.size() > MAX_QUERY_BYTES
+                || DnsBytes.parse(first).filter(NameServer::isLookup).isEmpty());
+    }
+
+    int maxMessageBytes() {
+        return replaced.isPresent() ? DnsBytes.MAX_MESSAGE : MAX_QUERY_BYTES;
+    }
+
+    private static boolean isLookup(Message query) {
+        return query.getHeader().getOpcode() == Opcode.QUERY
+                && query.getQuestion() != null
+                && !Set.of(Type.AXFR, Type.IXFR, Type.TKEY)
+                        .contains(query.getQuestion().getType());
     }
 
     /**
@@ -116,8 +163,8 @@ public final class NameServer {
     private CompletionStage<Optional<ByteString>> route(Message query, ByteString bytes) {
         Record question = query.getQuestion();
         int type = question.getType();
-        if (query.getHeader().getOpcode() != Opcode.QUERY || type == Type.AXFR || type == Type.IXFR) {
-            return now(reply(query, Rcode.NOTIMP, List.of()));
+        if (!isLookup(query)) {
+            return replaced.isPresent() ? forward(query, bytes) : now(reply(query, Rcode.NOTIMP, List.of()));
         }
         if (query.getOPT() != null && query.getOPT().getVersion() != 0) {
             return now(reply(query, Rcode.BADVERS, List.of()));
@@ -142,6 +189,37 @@ public final class NameServer {
         if (HostNames.normalized(name).isEmpty()) {
             return now(reply(query, Rcode.NXDOMAIN, List.of()));
         }
+        List<String> origins =
+                wanted.plain().contains(name) ? List.of() : search.get().origins(name);
+        if (origins.stream().anyMatch(wanted.exempt()::contains)) {
+            return forward(query, bytes);
+        }
+        if (origins.stream().anyMatch(wanted::covers)) {
+            // The resolver then goes on to the name as it was typed.
+            return now(reply(query, Rcode.NXDOMAIN, List.of()));
+        }
+        return origins.stream()
+                .filter(origin -> origin.contains("."))
+                .findFirst()
+                .map(origin -> exists(origin)
+                        .thenCompose(exists -> exists ? forward(query, bytes) : forService(query, bytes, name, wanted)))
+                .orElseGet(() -> forService(query, bytes, name, wanted));
+    }
+
+    private CompletionStage<Boolean> exists(String name) {
+        Record question = Record.newRecord(Name.fromConstantString(name + "."), Type.A, DClass.IN);
+        return forwarding
+                .ask(DnsBytes.of(Message.newQuery(question)))
+                .handle((reply, failure) -> failure == null
+                        && DnsBytes.parse(reply)
+                                .filter(real -> !real.getSection(Section.ANSWER).isEmpty())
+                                .isPresent());
+    }
+
+    private CompletionStage<Optional<ByteString>> forService(
+            Message query, ByteString bytes, String name, WantedNames wanted) {
+        Record question = query.getQuestion();
+        int type = question.getType();
         Optional<String> domain = wanted.domainOf(name);
         if (domain.isPresent() && ResolverMessage.TYPES.contains(type)) {
             return overlay.ask(domain.get(), name, question).handle((records, failure) -> {

@@ -3,6 +3,7 @@ package io.zitipekko.actors.tunneler.dns;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.IpLiteral;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -41,6 +42,11 @@ public record PoolRange(AddressRange network) {
     /** The first address, which no name gets. */
     public InetAddress own() {
         return at(1);
+    }
+
+    /** Our name server also answers there. */
+    public InetSocketAddress nameServer() {
+        return new InetSocketAddress(own(), 53);
     }
 
     /** The zones under {@code in-addr.arpa} that make up an IPv4 range. None if it is smaller than one zone. */

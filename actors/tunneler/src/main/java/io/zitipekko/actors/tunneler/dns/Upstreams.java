@@ -11,14 +11,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -29,6 +30,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 
 /**
@@ -56,24 +58,21 @@ public final class Upstreams implements Forwarding {
         RANDOM
     }
 
+    private record Key(Set<Upstream> servers, ByteString query) {}
+
     private final ActorSystem system;
-    private final Supplier<List<Upstream>> servers;
+    private final NameServers servers;
     private final Mode mode;
     private final List<InetSocketAddress> own;
     private final Semaphore room = new Semaphore(MAX_QUERIES);
-    private final Map<ByteString, CompletableFuture<ByteString>> open = new ConcurrentHashMap<>();
+    private final Map<Key, CompletableFuture<ByteString>> open = new ConcurrentHashMap<>();
     private final AtomicLong refused = new AtomicLong();
     private volatile @Nullable Upstream lastGood;
 
     /**
-     * @param servers called for each query, so that they can change
      * @param own the addresses of our name server, which are never asked
      */
-    public Upstreams(
-            ClassicActorSystemProvider system,
-            Supplier<List<Upstream>> servers,
-            Mode mode,
-            List<InetSocketAddress> own) {
+    public Upstreams(ClassicActorSystemProvider system, NameServers servers, Mode mode, List<InetSocketAddress> own) {
         this.system = system.classicSystem();
         this.servers = servers;
         this.mode = mode;
@@ -82,7 +81,19 @@ public final class Upstreams implements Forwarding {
 
     @Override
     public CompletionStage<ByteString> ask(ByteString query) {
-        List<Upstream> order = order();
+        String name = DnsBytes.parse(query)
+                .map(Message::getQuestion)
+                .map(question -> question.getName().toString(true).toLowerCase(Locale.ROOT))
+                .orElse("");
+        return ask(query, order(servers.of(name)));
+    }
+
+    /** Asks this server alone, within the same limits. */
+    public Forwarding only(InetSocketAddress server) {
+        return query -> ask(query, List.of(new Upstream(server, false)));
+    }
+
+    private CompletionStage<ByteString> ask(ByteString query, List<Upstream> order) {
         if (order.isEmpty()) {
             return NONE.ask(query);
         }
@@ -90,7 +101,7 @@ public final class Upstreams implements Forwarding {
             refused.incrementAndGet();
             return CompletableFuture.failedStage(new IOException(MAX_QUERIES + " queries are waiting already"));
         }
-        ByteString key = query.drop(2);
+        Key key = new Key(Set.copyOf(order), query.drop(2));
         CompletableFuture<ByteString> fresh = new CompletableFuture<>();
         CompletableFuture<ByteString> shared = open.putIfAbsent(key, fresh);
         if (shared == null) {
@@ -106,8 +117,8 @@ public final class Upstreams implements Forwarding {
         return refused.get();
     }
 
-    private List<Upstream> order() {
-        List<Upstream> order = new ArrayList<>(servers.get().stream()
+    private List<Upstream> order(List<Upstream> all) {
+        List<Upstream> order = new ArrayList<>(all.stream()
                 .filter(server -> own.stream().noneMatch(ours -> receives(ours, server.address())))
                 .limit(MAX_SERVERS)
                 .toList());
@@ -132,7 +143,7 @@ public final class Upstreams implements Forwarding {
 
     /** One query on its way through the servers. */
     private final class Exchange {
-        private final ByteString key;
+        private final Key key;
         private final ByteString query;
         private final List<Upstream> order;
         private final CompletableFuture<ByteString> result;
@@ -142,7 +153,7 @@ public final class Upstreams implements Forwarding {
         private int ended;
         private @Nullable ByteString best;
 
-        Exchange(ByteString key, ByteString query, List<Upstream> order, CompletableFuture<ByteString> result) {
+        Exchange(Key key, ByteString query, List<Upstream> order, CompletableFuture<ByteString> result) {
             this.key = key;
             this.query = query;
             this.order = order;

@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
@@ -37,8 +36,8 @@ final class InterceptedClients {
 
     private final ClassicActorSystemProvider system;
     private final AddressPool pool;
-    private final NameServer names;
-    private final Predicate<InetSocketAddress> isNameServer;
+    private final Function<InetSocketAddress, Optional<NameServer>> nameServerAt;
+    private final PathProbes probes;
     private final Function<Client, Flow<ByteString, ByteString, ?>> circuits;
     private final DatagramFlows flows;
     private final Semaphore dnsConnections = new Semaphore(MAX_DNS_CONNECTIONS);
@@ -52,13 +51,13 @@ final class InterceptedClients {
             Dials dials,
             Function<Client, Flow<ByteString, ByteString, ?>> circuits,
             AddressPool pool,
-            NameServer names,
-            Predicate<InetSocketAddress> isNameServer,
+            Function<InetSocketAddress, Optional<NameServer>> nameServerAt,
+            PathProbes probes,
             Duration udpIdle) {
         this.system = system;
         this.pool = pool;
-        this.names = names;
-        this.isNameServer = isNameServer;
+        this.nameServerAt = nameServerAt;
+        this.probes = probes;
         this.circuits = circuits;
         this.flows = new DatagramFlows(
                 system,
@@ -93,24 +92,39 @@ final class InterceptedClients {
     }
 
     private void serve(InterceptedConnection connection) {
-        Flow<ByteString, ByteString, ?> server = isNameServer.test(connection.destination())
-                ? nameServer()
-                : circuits.apply(client(Protocol.TCP, connection.source(), connection.destination()));
-        connection.flow().join(server).withAttributes(Circuit.EVENT_LOOP).run(system);
+        connection
+                .flow()
+                .join(server(connection))
+                .withAttributes(Circuit.EVENT_LOOP)
+                .run(system);
     }
 
-    private Flow<ByteString, ByteString, ?> nameServer() {
+    private Flow<ByteString, ByteString, ?> server(InterceptedConnection connection) {
+        if (probes.isProbe(Protocol.TCP, connection.source(), connection.destination())) {
+            return Flow.fromSinkAndSource(Sink.ignore(), Source.single(PathProbes.ANSWER));
+        }
+        Optional<NameServer> names = nameServerAt.apply(connection.destination());
+        return names.isPresent()
+                ? nameServer(names.get())
+                : circuits.apply(client(Protocol.TCP, connection.source(), connection.destination()));
+    }
+
+    private Flow<ByteString, ByteString, ?> nameServer(NameServer names) {
         if (!dnsConnections.tryAcquire()) {
             return Flow.fromSinkAndSource(Sink.cancelled(), Source.empty());
         }
-        return NameListener.connection(names)
+        return NameListener.connection(system, names)
                 .watchTermination(Keep.right())
                 .mapMaterializedValue(ended -> ended.whenComplete((done, failure) -> dnsConnections.release()));
     }
 
     private void offer(InterceptedDatagram datagram) {
-        if (isNameServer.test(datagram.destination())) {
-            var unused = names.answer(datagram.data(), NameServer.Transport.UDP)
+        Optional<NameServer> names = nameServerAt.apply(datagram.destination());
+        if (probes.isProbe(Protocol.UDP, datagram.source(), datagram.destination())) {
+            datagram.reply(PathProbes.ANSWER);
+        } else if (names.isPresent()) {
+            var unused = names.get()
+                    .answer(datagram.data(), NameServer.Transport.UDP)
                     .thenAccept(reply -> reply.ifPresent(datagram::reply));
         } else {
             replies = datagram.replies();

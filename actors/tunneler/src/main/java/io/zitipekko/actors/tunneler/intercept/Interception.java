@@ -5,15 +5,17 @@ import io.zitipekko.actors.tunneler.dns.AddressPool;
 import io.zitipekko.actors.tunneler.dns.NameListener;
 import io.zitipekko.actors.tunneler.dns.NameServer;
 import io.zitipekko.actors.tunneler.dns.NameServerSettings;
+import io.zitipekko.actors.tunneler.dns.NameServers;
 import io.zitipekko.actors.tunneler.dns.OverlayQueries;
 import io.zitipekko.actors.tunneler.dns.PoolRange;
 import io.zitipekko.actors.tunneler.dns.RealAddresses;
-import io.zitipekko.actors.tunneler.dns.Upstream;
 import io.zitipekko.actors.tunneler.dns.Upstreams;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
+import io.zitipekko.actors.tunneler.intercept.InterceptionStatus.Findings;
 import io.zitipekko.actors.tunneler.resolver.MachineNameServers;
 import io.zitipekko.actors.tunneler.resolver.SystemResolver;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
+import io.zitipekko.actors.tunneler.tproxy.Preflight;
 import io.zitipekko.actors.tunneler.tproxy.Tproxy;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.dial.TcpDialer;
@@ -26,9 +28,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -36,8 +40,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -52,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   engine --&gt; ServiceFollower --+--&gt; pool --&gt; name server &lt;-- system's resolver
  *     ^                          +--&gt; rules
- *     +---- InterceptedClients &lt;------ listeners
+ *     +---- InterceptedClients &lt;------ listeners &lt;-- MachineWatch
  * </pre>
  */
 public final class Interception {
@@ -65,8 +67,10 @@ public final class Interception {
     private final OverlayQueries overlayQueries;
     private final InterceptedClients clients;
     private final Tproxy tproxy;
+    private final NameServer server;
     private final NameListener listener;
     private final SystemResolver resolver;
+    private final MachineWatch watch;
     private final ActorRef<ServiceFollower.Command> follower;
     private final Runnable unsubscribe;
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -76,43 +80,56 @@ public final class Interception {
     private volatile List<InetSocketAddress> diverted = List.of();
 
     private Interception(ActorSystem<?> system, Engine engine, InterceptionSettings settings) throws IOException {
+        Preflight.check();
         this.settings = settings;
         NameServerSettings dns = settings.nameServer();
-        Supplier<List<Upstream>> servers = MachineNameServers.orThoseOf(dns);
-        pool = new AddressPool(settings.pool(), settings.ipv6Pool(), settings.addressFile(), InstantSource.system());
+        NameServers servers = MachineNameServers.orThoseOf(dns);
+        PoolRange free = MachineWatch.freePool(settings, settings.pools().get(0));
+        pool = new AddressPool(free, settings.ipv6Pool(), settings.addressFile(), InstantSource.system());
         upstreams = new Upstreams(system, servers, dns.mode(), dns.addresses());
         overlayQueries = InterceptedClients.overlayQueries(system, engine.dials());
-        NameServer server = new NameServer(pool, upstreams, overlayQueries, dns.unanswerable());
+        server = new NameServer(pool, upstreams, overlayQueries, dns.unanswerable())
+                .searching(new MachineNameServers()::search);
+        PathProbes probes = new PathProbes();
         clients = new InterceptedClients(
                 system,
                 engine.dials(),
                 engine.dials()::intercepted,
                 pool,
-                server,
-                destination -> diverted.contains(destination),
+                this::nameServerAt,
+                probes,
                 settings.udpIdle());
         tproxy = await(Tproxy.start(system, clients.sinks()));
         try {
-            listener = await(NameListener.open(system, server, dns.addresses()));
+            listener = await(NameListener.open(system, server, bound()));
         } catch (IOException e) {
             awaitBriefly(tproxy.close());
             throw new IOException(
-                    e.getMessage() + ". Port 53 needs CAP_NET_BIND_SERVICE. If it is taken, choose another with the"
-                            + " option 'resolver', such as udp://127.0.0.153:5353",
+                    e.getMessage() + ". Port 53 needs CAP_NET_BIND_SERVICE. If it is taken, leave out the option"
+                            + " 'resolver', or choose another port",
                     e);
         }
         settings.addressFile().ifPresent(Interception::createFolderOf);
         TcpDialer dialer = TcpDialer.get(system);
         dialer.correctLookUps(new RealAddresses(pool, upstreams)::behind);
-        resolver = SystemResolver.start(new SystemResolver.Settings(
+        resolver = new SystemResolver(new SystemResolver.Settings(
                 reachable(dns.addresses().get(0)),
-                settings.pool(),
+                pool::ipv4,
                 settings.registration().methods,
                 settings.registration() == InterceptionSettings.Registration.EXCLUSIVE,
-                Optional.of(this::divert)));
+                this::divert));
+        watch = new MachineWatch(new MachineWatch.Parts(
+                settings, pool, resolver, engine.dials()::table, () -> awaitBriefly(confirm()), tproxy, probes));
         follower = system.systemActorOf(
                 ServiceFollower.create(new ServiceFollower.Parts(
-                        engine, settings, dialer::addresses, servers, () -> diverted, this::want, tproxy::apply)),
+                        engine,
+                        settings,
+                        dialer::addresses,
+                        pool,
+                        servers,
+                        this::intercepted,
+                        this::publish,
+                        tproxy::apply)),
                 "ziti-interception-" + UUID.randomUUID(),
                 DispatcherSelector.blocking());
         unsubscribe = engine.dials().subscribe(table -> follower.tell(ServiceFollower.Signal.REVIEW));
@@ -128,6 +145,7 @@ public final class Interception {
     public static Interception start(ActorSystem<?> system, Engine engine, InterceptionSettings settings)
             throws IOException {
         Interception interception = new Interception(system, engine, settings);
+        interception.watch.start();
         var unused = interception.tproxy.ended().whenComplete((done, failure) -> {
             if (failure != null && !interception.closing.get()) {
                 LOG.error("interception has stopped: {}", Explanation.of(failure));
@@ -137,10 +155,18 @@ public final class Interception {
         return interception;
     }
 
-    /** Completes when the engine's present services are intercepted, and the system's resolver has been checked. */
+    /** Completes when the engine's present services are intercepted, and tested. */
     public CompletionStage<Done> ready() {
-        return confirm()
-                .thenCompose(done -> names.isEmpty() ? CompletableFuture.completedStage(done) : resolver.checked());
+        return selfTest("").thenApply(findings -> Done.done());
+    }
+
+    /**
+     * Tests the way of this machine's programs now. The {@link #status} then has the result too.
+     *
+     * @param service is tested even if there are too many for all; empty for none
+     */
+    public CompletionStage<Findings> selfTest(String service) {
+        return confirm().thenCompose(done -> watch.test(service));
     }
 
     /** Completes when all is undone: after {@link #close}, or after a failure, which is logged. */
@@ -156,12 +182,11 @@ public final class Interception {
         }
         return new InterceptionStatus(
                 settings.nameServer().addresses().stream().map(AddressText::of).toList(),
-                Stream.concat(Stream.of(settings.pool()), settings.ipv6Pool().stream())
-                        .map(PoolRange::toString)
-                        .toList(),
+                pool.ranges().stream().map(PoolRange::toString).toList(),
                 addresses,
                 resolver.status(),
-                tproxy.outcome().collisions(),
+                watch.collidingRoutes(),
+                watch.findings(),
                 tproxy.outcome().problem(),
                 new InterceptionStatus.Counters(
                         pool.size(),
@@ -183,6 +208,7 @@ public final class Interception {
         try {
             unsubscribe.run();
             follower.tell(ServiceFollower.Signal.STOP);
+            watch.stop();
             resolver.close();
             clients.close();
             pool.close();
@@ -193,10 +219,40 @@ public final class Interception {
         }
     }
 
-    private void want(WantedNames wanted) {
-        names = wanted;
-        pool.want(wanted);
-        resolver.update(wanted);
+    private void publish(MachineWatch.Applied applied) {
+        names = applied.names();
+        pool.want(names);
+        watch.follow(applied);
+    }
+
+    /** The default address has no socket, so that another name server can have port 53 of all addresses. */
+    private List<InetSocketAddress> bound() {
+        return settings.nameServer().addresses().stream()
+                .filter(address -> !address.equals(NameListener.DEFAULT_ADDRESS))
+                .toList();
+    }
+
+    private Set<InetSocketAddress> intercepted() {
+        Set<InetSocketAddress> all = new HashSet<>(diverted);
+        if (settings.nameServer().addresses().contains(NameListener.DEFAULT_ADDRESS)) {
+            all.add(NameListener.DEFAULT_ADDRESS);
+        }
+        return all;
+    }
+
+    private Optional<NameServer> nameServerAt(InetSocketAddress destination) {
+        if (destination.getPort() != 53) {
+            return Optional.empty();
+        }
+        if (destination.equals(NameListener.DEFAULT_ADDRESS)
+                || destination.equals(pool.ipv4().nameServer())) {
+            return Optional.of(server);
+        }
+        // A query goes on to the server that it was meant for. A local cache would otherwise get its own queries back.
+        boolean chosen = !settings.nameServer().upstreams().isEmpty();
+        return diverted.contains(destination)
+                ? Optional.of(chosen ? server : server.inPlaceOf(destination, upstreams.only(destination)))
+                : Optional.empty();
     }
 
     /** Waits for the rules, because the check of the resolver comes next. */

@@ -23,25 +23,38 @@ import java.util.stream.Stream;
 /**
  * How a machine intercepts.
  *
+ * @param pools for IPv4, in the order of preference. The next one is taken if a route of the machine leads into one
  * @param lanInterfaces those whose neighbors may use this machine as their gateway to services
  * @param addressFile keeps the names' addresses across restarts
  * @param udpIdle a UDP flow ends after this time without a datagram
  */
 public record InterceptionSettings(
         NameServerSettings nameServer,
-        PoolRange pool,
+        List<PoolRange> pools,
         Optional<PoolRange> ipv6Pool,
         Registration registration,
+        OwnLan ownLan,
         List<String> lanInterfaces,
         Optional<Path> addressFile,
         Duration udpIdle) {
     /** The usual name of the address file. */
     public static final String ADDRESS_FILE = "tunnel-addresses";
 
+    /** Reserved for benchmarks (RFC 2544), so that no provider or VPN should use it. */
+    private static final String SPARE_POOL = "198.18.0.0/15";
+
+    /** The way to a network on a link of this machine, if a service has it too. */
+    public enum OwnLan {
+        DIRECT,
+        INTERCEPT
+    }
+
     /** How the system's resolver gets to know our name server. */
     public enum Registration {
         /** By the first method that works. */
         AUTO(Method.values()),
+        /** As the first name server in {@code resolv.conf}. */
+        FILE(Method.FILE),
         /** As the only name server in {@code resolv.conf}, for programs that ask all servers at once. */
         EXCLUSIVE(Method.FILE),
         /** Without changing any setting of the resolver. */
@@ -57,6 +70,7 @@ public record InterceptionSettings(
     }
 
     public InterceptionSettings {
+        pools = List.copyOf(pools);
         lanInterfaces = List.copyOf(lanInterfaces);
     }
 
@@ -77,6 +91,11 @@ public record InterceptionSettings(
             throw new IllegalArgumentException(
                     "dnsSvcIpRange: " + ranges + " (expected: at most one network for IPv4 and one for IPv6)");
         }
+        List<String> lanInterfaces = each(options, "lanIf", Wanted::lanInterface);
+        // The machines of a LAN have a route to the pool, which would not follow it.
+        List<PoolRange> usual = lanInterfaces.isEmpty()
+                ? List.of(PoolRange.parse(PoolRange.DEFAULT), PoolRange.parse(SPARE_POOL))
+                : List.of(PoolRange.parse(PoolRange.DEFAULT));
         return new InterceptionSettings(
                 new NameServerSettings(
                         addresses.isEmpty() ? NameServerSettings.DEFAULT.addresses() : addresses,
@@ -90,10 +109,11 @@ public record InterceptionSettings(
                                         Unanswerable.SERVFAIL,
                                         Unanswerable.TIMEOUT)
                                 .orElse(Unanswerable.REFUSED)),
-                ipv4.stream().findFirst().orElse(PoolRange.parse(PoolRange.DEFAULT)),
+                ipv4.isEmpty() ? usual : ipv4,
                 ipv6.stream().findFirst(),
                 choice(options, "systemResolver", Registration.values()).orElse(Registration.AUTO),
-                each(options, "lanIf", Wanted::lanInterface),
+                choice(options, "ownLan", OwnLan.values()).orElse(OwnLan.DIRECT),
+                lanInterfaces,
                 addressFile,
                 udpIdle);
     }

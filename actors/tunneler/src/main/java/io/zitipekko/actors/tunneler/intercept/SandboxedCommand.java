@@ -58,7 +58,13 @@ public final class SandboxedCommand implements AutoCloseable {
                 InterceptedClients.overlayQueries(system, dials),
                 NameServer.Unanswerable.NXDOMAIN);
         clients = new InterceptedClients(
-                system, dials, this::circuit, pool, names, Sandbox::isNameServer, PortSettings.UDP_IDLE);
+                system,
+                dials,
+                this::circuit,
+                pool,
+                address -> Optional.of(names).filter(any -> Sandbox.isNameServer(address)),
+                new PathProbes(),
+                PortSettings.UDP_IDLE);
         sandbox = Sandbox.prepare(system, job, clients.sinks());
         unsubscribe = dials.subscribe(table -> pool.want(InterceptedClients.namesOf(table, List.of())));
     }

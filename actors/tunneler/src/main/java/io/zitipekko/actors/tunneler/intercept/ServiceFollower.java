@@ -2,9 +2,11 @@ package io.zitipekko.actors.tunneler.intercept;
 
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.actors.tunneler.dns.AddressPool;
+import io.zitipekko.actors.tunneler.dns.NameServers;
 import io.zitipekko.actors.tunneler.dns.PoolRange;
-import io.zitipekko.actors.tunneler.dns.Upstream;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
+import io.zitipekko.actors.tunneler.intercept.MachineWatch.Applied;
 import io.zitipekko.actors.tunneler.tproxy.Wanted;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.TransportAddress;
@@ -23,7 +25,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -32,10 +33,12 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the wanted names and rules from the engine's services, terminators and nodes: at each change of the services,
- * and every second for the rest. It runs on the blocking dispatcher, because the machine's name servers are in files.
+ * and every second for the rest. A name is
+ * published only when its rules are in force, or its first client would be refused. It runs on the blocking dispatcher, because the machine's name servers are in files.
  *
  * <p>Supervision: it resumes, because each review starts from the whole state. {@link Interception} starts and stops it.
  */
@@ -60,21 +63,26 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         STOP
     }
 
+    private record InForce(
+            long number, Applied state, List<CompletableFuture<Done>> waiting, @Nullable Throwable failure)
+            implements Command {}
+
     private record Found(String host, List<InetAddress> addresses) implements Command {}
 
     /**
      * @param upstreams the name servers that get forwarded queries
-     * @param diverted the name servers whose queries we answer in their place
-     * @param names gets each change of the names
+     * @param nameServers the addresses whose queries come to our name server
+     * @param inForce gets the services and names after each change of the rules
      * @param rules gets each change of the rules
      */
     record Parts(
             Engine engine,
             InterceptionSettings settings,
             Function<String, CompletionStage<List<InetAddress>>> lookUp,
-            Supplier<List<Upstream>> upstreams,
-            Supplier<List<InetSocketAddress>> diverted,
-            Consumer<WantedNames> names,
+            AddressPool pool,
+            NameServers upstreams,
+            Supplier<Set<InetSocketAddress>> nameServers,
+            Consumer<Applied> inForce,
             Function<Wanted, CompletionStage<?>> rules) {}
 
     private final TimerScheduler<Command> timers;
@@ -86,7 +94,11 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
     private DialTable table = DialTable.EMPTY;
     private List<Wanted.Entry> entries = List.of();
     private List<AddressRange> pool = List.of();
+    private WantedNames names = WantedNames.NONE;
     private Wanted sent = Wanted.NOTHING;
+    private boolean changed;
+    private long changesSent;
+    private long changesInForce;
 
     private ServiceFollower(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context);
@@ -106,6 +118,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         return newReceiveBuilder()
                 .onMessageEquals(Signal.REVIEW, this::review)
                 .onMessage(Confirm.class, this::onConfirm)
+                .onMessage(InForce.class, this::onInForce)
                 .onMessage(Found.class, this::onFound)
                 .onMessageEquals(Signal.LOOK_UP_AGAIN, this::onLookUpAgain)
                 .onMessageEquals(Signal.STOP_WAITING, this::onStopWaiting)
@@ -143,10 +156,10 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         timers.startSingleTimer(Signal.REVIEW, now == table ? REVIEW_EVERY : AFTER_CHANGE);
         Set<TransportAddress> nodes = parts.engine().nodes();
         Set<String> hosts = nodes.stream().map(TransportAddress::host).collect(Collectors.toSet());
-        if (now != table || !hosts.equals(nodeAddresses.keySet())) {
-            table = now;
-            entries = WantedRules.ofServices(now);
-            follow(InterceptedClients.namesOf(now, hosts));
+        boolean moved =
+                !pool.isEmpty() && !pool.get(0).equals(parts.pool().ipv4().network());
+        if (now != table || moved || !hosts.equals(nodeAddresses.keySet())) {
+            follow(now, InterceptedClients.namesOf(now, hosts));
             follow(hosts);
         }
         if (awaited.isEmpty()) {
@@ -155,14 +168,15 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         return this;
     }
 
-    private void follow(WantedNames names) {
-        parts.names().accept(names);
+    private void follow(DialTable services, WantedNames wanted) {
+        table = services;
+        names = wanted;
+        changed = true;
         // The pool stays when the last name goes, because programs may have cached its addresses.
-        if (!names.isEmpty()) {
-            pool = Stream.concat(Stream.of(parts.settings().pool()), parts.settings().ipv6Pool().stream())
-                    .map(PoolRange::network)
-                    .toList();
+        if (!names.isEmpty() || !pool.isEmpty()) {
+            pool = parts.pool().ranges().stream().map(PoolRange::network).toList();
         }
+        entries = WantedRules.ofServices(table, parts.pool().reserve(names.plain()), pool);
     }
 
     private void follow(Set<String> hosts) {
@@ -184,40 +198,55 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
     }
 
     private Wanted wanted(Set<TransportAddress> nodes) {
-        List<InetSocketAddress> diverted = parts.diverted().get();
         Set<InetSocketAddress> exempt = new HashSet<>();
         for (TransportAddress node : nodes) {
             nodeAddresses
                     .getOrDefault(node.host(), List.of())
                     .forEach(address -> exempt.add(new InetSocketAddress(address, node.port())));
         }
-        parts.upstreams().get().forEach(upstream -> exempt.add(upstream.address()));
-        // Our own queries still reach these, because our sockets are marked.
-        diverted.forEach(exempt::remove);
+        parts.upstreams().all().forEach(upstream -> exempt.add(upstream.address()));
+        Set<InetSocketAddress> nameServers = new HashSet<>(parts.nameServers().get());
+        if (!pool.isEmpty()) {
+            nameServers.add(parts.pool().ipv4().nameServer());
+        }
         return new Wanted(
-                Stream.concat(entries.stream(), diverted.stream().flatMap(WantedRules::ofNameServer))
-                        .toList(),
+                entries,
                 pool,
                 exempt,
+                nameServers,
                 parts.settings().lanInterfaces(),
-                WantedRules.hostSources(parts.engine().hosted()));
+                WantedRules.hostSources(parts.engine().hosted()),
+                parts.settings().ownLan() == InterceptionSettings.OwnLan.DIRECT);
     }
 
     private void apply(Wanted wanted) {
-        if (wanted.equals(sent) && waiting.isEmpty()) {
+        if (!changed && wanted.equals(sent) && waiting.isEmpty()) {
             return;
         }
+        changed = false;
         sent = wanted;
+        Applied state = new Applied(table, names, wanted.exempt());
         List<CompletableFuture<Done>> served = List.copyOf(waiting);
         waiting.clear();
-        var unused = parts.rules()
-                .apply(wanted)
-                .whenComplete((applied, failure) -> served.forEach(inForce -> {
-                    if (failure == null) {
-                        inForce.complete(Done.done());
-                    } else {
-                        inForce.completeExceptionally(failure);
-                    }
-                }));
+        long number = ++changesSent;
+        getContext()
+                .pipeToSelf(
+                        parts.rules().apply(wanted), (done, failure) -> new InForce(number, state, served, failure));
+    }
+
+    /** After a failure too, which is retried without us. Meanwhile the self-test tells which services suffer. */
+    private Behavior<Command> onInForce(InForce change) {
+        if (change.number() > changesInForce) {
+            changesInForce = change.number();
+            parts.inForce().accept(change.state());
+        }
+        for (CompletableFuture<Done> inForce : change.waiting()) {
+            if (change.failure() == null) {
+                inForce.complete(Done.done());
+            } else {
+                inForce.completeExceptionally(change.failure());
+            }
+        }
+        return this;
     }
 }

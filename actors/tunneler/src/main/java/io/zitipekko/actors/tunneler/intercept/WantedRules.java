@@ -7,25 +7,65 @@ import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.tproxy.Wanted;
 import io.zitipekko.transport.address.AddressRange;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /** Translates configs into what the kernel should do. */
 final class WantedRules {
+    /** Beyond this, nft needs too long for each change, so all ports of the pool are intercepted. */
+    static final int MAX_NAME_ENTRIES = 6_000;
+
     private WantedRules() {}
 
-    /** The services' addresses and networks. Their names need no entry, because the whole pool is intercepted. */
-    static List<Wanted.Entry> ofServices(DialTable table) {
-        List<Wanted.Entry> entries = new ArrayList<>();
-        table.services().forEach(service -> service.intercept().ifPresent(intercept -> add(intercept, entries)));
+    /** @param addresses those of the services' names. The names under a wildcard can have any address of the pool */
+    static List<Wanted.Entry> ofServices(
+            DialTable table, Map<String, List<InetAddress>> addresses, List<AddressRange> pool) {
+        List<Intercept> intercepts = table.services().stream()
+                .flatMap(service -> service.intercept().stream())
+                .toList();
+        List<Wanted.Entry> entries = ofNames(intercepts, addresses, pool);
+        if (entries.size() > MAX_NAME_ENTRIES) {
+            entries.clear();
+            for (Wanted.Protocol protocol : Wanted.Protocol.values()) {
+                pool.forEach(range -> entries.add(new Wanted.Entry(range, protocol, 0, 65_535, List.of())));
+            }
+        }
+        intercepts.forEach(intercept -> add(intercept, intercept.networks(), entries));
         return entries;
     }
 
-    private static void add(Intercept intercept, List<Wanted.Entry> entries) {
-        for (AddressRange network : intercept.networks()) {
+    private static List<Wanted.Entry> ofNames(
+            List<Intercept> intercepts, Map<String, List<InetAddress>> addresses, List<AddressRange> pool) {
+        List<Wanted.Entry> entries = new ArrayList<>();
+        Map<String, List<Intercept>> byName = new HashMap<>();
+        Map<String, List<Intercept>> byDomain = new HashMap<>();
+        for (Intercept intercept : intercepts) {
+            intercept.names().forEach(name -> byName.computeIfAbsent(name, none -> new ArrayList<>())
+                    .add(intercept));
+            intercept.domains().forEach(domain -> byDomain.computeIfAbsent(domain, none -> new ArrayList<>())
+                    .add(intercept));
+            add(intercept, intercept.domains().isEmpty() ? List.of() : pool, entries);
+        }
+        addresses.forEach((name, own) -> {
+            // As in the DialTable, a name also has the ports of the wildcards above it.
+            List<Intercept> serving = new ArrayList<>(byName.getOrDefault(name, List.of()));
+            for (String domain = name; !domain.isEmpty(); domain = domain.replaceFirst("[^.]*\\.?", "")) {
+                serving.addAll(byDomain.getOrDefault(domain, List.of()));
+            }
+            List<AddressRange> singles = own.stream().map(AddressRange::of).toList();
+            serving.stream()
+                    .takeWhile(intercept -> entries.size() <= MAX_NAME_ENTRIES)
+                    .forEach(intercept -> add(intercept, singles, entries));
+        });
+        return entries;
+    }
+
+    private static void add(Intercept intercept, List<AddressRange> networks, List<Wanted.Entry> entries) {
+        for (AddressRange network : networks) {
             for (Protocol protocol : intercept.protocols()) {
                 for (PortRange ports : intercept.ports()) {
                     entries.add(new Wanted.Entry(
@@ -37,12 +77,6 @@ final class WantedRules {
                 }
             }
         }
-    }
-
-    static Stream<Wanted.Entry> ofNameServer(InetSocketAddress server) {
-        return Stream.of(Wanted.Protocol.values())
-                .map(protocol -> new Wanted.Entry(
-                        AddressRange.of(server.getAddress()), protocol, server.getPort(), server.getPort(), List.of()));
     }
 
     /** The addresses that clients of these terminators may choose as their {@code sourceIp}, in a stable order. */

@@ -1,16 +1,14 @@
 package io.zitipekko.actors.tunneler.resolver;
 
+import io.zitipekko.actors.tunneler.tproxy.Program;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +20,6 @@ record Machine(Path root) {
     static final Machine THIS = new Machine(Path.of("/"));
 
     private static final int MAX_BYTES = 1 << 20;
-    private static final int TIMEOUT_SECONDS = 10;
 
     Path resolvConf() {
         return root.resolve("etc/resolv.conf");
@@ -50,10 +47,18 @@ record Machine(Path root) {
         }
     }
 
-    /** The sorted names in a folder; none if it is unreadable. */
-    List<String> names(String folder) {
-        String[] names = root.resolve(folder).toFile().list();
-        return names == null ? List.of() : Stream.of(names).sorted().toList();
+    /** Zero for a file that does not exist. */
+    long modified(String file) {
+        return root.resolve(file).toFile().lastModified();
+    }
+
+    /** Release 0.2.0 has left it if its watchdog was killed. */
+    void removeResolvconfRecord() throws IOException {
+        if (Stream.of("interface", "interfaces", "keys")
+                        .anyMatch(folder -> modified("run/resolvconf/" + folder + "/lo.ziti-pekko") != 0)
+                && !sharesWithAnotherNetwork("run/resolvconf")) {
+            run("resolvconf", List.of("-d", "lo.ziti-pekko"), "");
+        }
     }
 
     /** Ignores {@code PATH}, which for most users lacks {@code sbin}. */
@@ -65,31 +70,9 @@ record Machine(Path root) {
     }
 
     /** @throws IOException with the program's output, if it fails */
-    void run(String program, List<String> arguments, String input) throws IOException {
-        List<String> command = new ArrayList<>(arguments);
-        command.add(
-                0,
-                program(program)
-                        .orElseThrow(() -> new IOException(program + " is not installed"))
-                        .toString());
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (InputStream output = process.getInputStream()) {
-            try (OutputStream in = process.getOutputStream()) {
-                in.write(input.getBytes(StandardCharsets.US_ASCII));
-            }
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(program + " did not end within " + TIMEOUT_SECONDS + " s");
-            }
-            if (process.exitValue() != 0) {
-                byte[] said = output.readNBytes(Math.min(500, output.available()));
-                throw new IOException(program + " failed: " + new String(said, StandardCharsets.UTF_8).strip());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException(program + " was interrupted", e);
-        } finally {
-            process.destroyForcibly();
-        }
+    String run(String program, List<String> arguments, String input) throws IOException {
+        Path file = program(program).orElseThrow(() -> new IOException(program + " is not installed"));
+        return new Program(file).run(input, arguments.toArray(String[]::new));
     }
 
     /**

@@ -1,23 +1,25 @@
 package io.zitipekko.actors.tunneler.resolver;
 
 import io.zitipekko.actors.tunneler.dns.NameServerSettings;
+import io.zitipekko.actors.tunneler.dns.NameServers;
+import io.zitipekko.actors.tunneler.dns.SearchList;
 import io.zitipekko.actors.tunneler.dns.Upstream;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * The name servers that this machine would ask without us. They follow its network, because a call reads a few small
- * files again if the last reading is a second old. Thread-safe.
+ * The name servers that this machine would ask without us. They follow its network, because a call reads {@code resolv.conf}
+ * again if the last reading is a second old. Thread-safe.
  */
-public final class MachineNameServers implements Supplier<List<Upstream>> {
+public final class MachineNameServers implements NameServers {
     private static final long FRESH_MILLIS = 1_000;
+
+    private record Reading(List<Upstream> servers, SearchList search) {}
 
     private final Machine machine;
     private final InstantSource clock;
-    private List<Upstream> servers = List.of();
+    private Reading reading = new Reading(List.of(), SearchList.NONE);
     private long readAt;
 
     public MachineNameServers() {
@@ -30,28 +32,40 @@ public final class MachineNameServers implements Supplier<List<Upstream>> {
     }
 
     /** The upstreams that the settings name, or else this machine's. */
-    public static Supplier<List<Upstream>> orThoseOf(NameServerSettings settings) {
+    public static NameServers orThoseOf(NameServerSettings settings) {
         return settings.upstreams().isEmpty() ? new MachineNameServers() : settings::upstreams;
     }
 
     @Override
-    public synchronized List<Upstream> get() {
-        if (Math.abs(clock.millis() - readAt) >= FRESH_MILLIS) {
-            readAt = clock.millis();
-            servers = files().flatMap(file -> new ResolvConf(machine.text(file)).servers().stream())
-                    .distinct()
-                    .map(address -> new Upstream(new InetSocketAddress(address, 53), false))
-                    .toList();
-        }
-        return servers;
+    public List<Upstream> all() {
+        return current().all();
     }
 
-    private Stream<String> files() {
-        if (new ResolvConf(machine.text("etc/resolv.conf")).namesResolvedStub()
-                && machine.text("proc/self/net/dev").contains(ResolvedLink.INTERFACE + ":")) {
-            // The stub would send queries under our domains back to us.
-            return Stream.of("run/systemd/resolve/resolv.conf");
+    @Override
+    public List<Upstream> of(String name) {
+        return current().of(name);
+    }
+
+    public SearchList search() {
+        return read().search();
+    }
+
+    /** The stub of systemd-resolved would send queries under our domains back to us. */
+    private NameServers current() {
+        return ResolvedLink.otherServers().orElseGet(() -> read()::servers);
+    }
+
+    private synchronized Reading read() {
+        if (Math.abs(clock.millis() - readAt) >= FRESH_MILLIS) {
+            readAt = clock.millis();
+            ResolvConf file = new ResolvConf(machine.text("etc/resolv.conf"));
+            reading = new Reading(
+                    file.servers().stream()
+                            .distinct()
+                            .map(address -> new Upstream(new InetSocketAddress(address, 53), false))
+                            .toList(),
+                    file.search());
         }
-        return Stream.concat(Stream.of("etc/resolv.conf"), ResolvconfRecord.hiddenSources(machine));
+        return reading;
     }
 }

@@ -1,27 +1,20 @@
 package io.zitipekko.actors.tunneler.resolver;
 
 import io.zitipekko.actors.tunneler.dns.HostNames;
-import io.zitipekko.actors.tunneler.dns.NameServer;
-import io.zitipekko.actors.tunneler.dns.WantedNames;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds out whether programs get our answers, and what keeps them from it. Blocks. */
+/** Finds out what keeps programs from getting our answers. Blocks. */
 final class NameCheck {
     private NameCheck() {}
 
-    /** Looks a name up through the C library, as programs do. It is a new one each time, so no cache has it. */
-    static boolean systemAnswers(InetAddress expected) {
-        try {
-            return List.of(InetAddress.getAllByName(UUID.randomUUID() + "." + NameServer.CHECK_DOMAIN))
-                    .contains(expected);
-        } catch (UnknownHostException notAsked) {
-            return false;
-        }
+    /** Changes whenever another program changes how names are looked up. */
+    static String configuration(Machine machine) {
+        return new ResolvConf(machine.text("etc/resolv.conf")).restored().text()
+                + sources(machine)
+                + machine.modified("etc/hosts")
+                + machine.modified("run/systemd/resolve/io.systemd.Resolve");
     }
 
     /** The words of the line {@code hosts:} in {@code nsswitch.conf}; empty without one. */
@@ -35,34 +28,29 @@ final class NameCheck {
                 .toList();
     }
 
-    /** What hides all names or some, even if the system has our name server. */
-    static List<String> obstacles(Machine machine, WantedNames names) {
-        List<String> advice = new ArrayList<>();
+    static boolean bypassesDns(Machine machine) {
         List<String> sources = sources(machine);
-        int dns = Stream.of("dns", "resolve")
-                .mapToInt(sources::indexOf)
-                .filter(at -> at >= 0)
-                .min()
-                .orElse(-1);
-        if (dns < 0 && !sources.isEmpty()) {
-            advice.add("programs ask no name server: add 'dns' to the line 'hosts:' in /etc/nsswitch.conf");
-        }
-        if (dns >= 0 && String.join(" ", sources.subList(0, dns)).matches(".*mdns\\S* \\[NOTFOUND=return].*")) {
-            Stream.concat(names.plain().stream(), names.domains().stream().map(domain -> "*." + domain))
-                    .filter(name -> name.endsWith(".local"))
-                    .sorted()
-                    .findFirst()
-                    .ifPresent(name -> advice.add("mDNS takes names such as " + name + ": use another domain, or remove"
-                            + " [NOTFOUND=return] after mdns in /etc/nsswitch.conf"));
-        }
-        machine.text("etc/hosts")
+        return !sources.isEmpty() && sources.stream().noneMatch(NameCheck::isDns);
+    }
+
+    private static boolean isDns(String source) {
+        return source.equals("dns") || source.equals("resolve");
+    }
+
+    static Optional<String> obstacleTo(Machine machine, String name) {
+        if (machine.text("etc/hosts")
                 .lines()
                 .flatMap(line -> Stream.of(line.replaceFirst("#.*", "").strip().split("\\s+"))
                         .skip(1))
-                .flatMap(name -> HostNames.normalized(name).stream())
-                .filter(names.plain()::contains)
-                .findFirst()
-                .ifPresent(name -> advice.add("/etc/hosts hides the service at " + name + ": remove the name there"));
-        return advice;
+                .anyMatch(listed -> HostNames.normalized(listed).equals(Optional.of(name)))) {
+            return Optional.of("/etc/hosts hides the service at " + name + ": remove the name there");
+        }
+        List<String> beforeDns =
+                sources(machine).stream().takeWhile(source -> !isDns(source)).toList();
+        if (name.endsWith(".local") && String.join(" ", beforeDns).matches(".*mdns\\S* \\[NOTFOUND=return].*")) {
+            return Optional.of("mDNS takes names such as " + name + ": use another domain, or remove"
+                    + " [NOTFOUND=return] after mdns in /etc/nsswitch.conf");
+        }
+        return Optional.empty();
     }
 }

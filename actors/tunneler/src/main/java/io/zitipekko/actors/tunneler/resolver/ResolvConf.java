@@ -1,5 +1,7 @@
 package io.zitipekko.actors.tunneler.resolver;
 
+import io.zitipekko.actors.tunneler.dns.HostNames;
+import io.zitipekko.actors.tunneler.dns.SearchList;
 import io.zitipekko.transport.address.AddressPattern;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -20,6 +22,7 @@ record ResolvConf(String text) {
     static final String SED_RESTORE = "/" + ADDED + "[[:space:]]*$/d;s/^" + DISABLED + "//";
 
     private static final Pattern SERVER = Pattern.compile("^[^#;\\w]*nameserver[ \\t]+([^\\s#;]+)");
+    private static final Pattern NDOTS = Pattern.compile("\\bndots:(\\d{1,2})\\b");
     private static final Pattern ROTATE = Pattern.compile("[ \\t]+rotate\\b");
 
     ResolvConf restored() {
@@ -65,6 +68,25 @@ record ResolvConf(String text) {
             }
         }
         return servers;
+    }
+
+    /** The last line with domains counts, as for the C library. */
+    SearchList search() {
+        List<String> domains = List.of();
+        int ndots = 1;
+        for (String line : lines()) {
+            List<String> words = List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+"));
+            Matcher option = NDOTS.matcher(line);
+            if (words.get(0).equals("search") || words.get(0).equals("domain")) {
+                domains = words.stream()
+                        .skip(1)
+                        .flatMap(domain -> HostNames.normalized(domain).stream())
+                        .toList();
+            } else if (words.get(0).equals("options") && option.find()) {
+                ndots = Integer.parseInt(option.group(1));
+            }
+        }
+        return new SearchList(domains, ndots);
     }
 
     boolean namesResolvedStub() {

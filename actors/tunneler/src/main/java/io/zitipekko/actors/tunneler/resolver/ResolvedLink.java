@@ -1,14 +1,16 @@
 package io.zitipekko.actors.tunneler.resolver;
 
+import io.zitipekko.actors.tunneler.dns.NameServers;
 import io.zitipekko.actors.tunneler.dns.PoolRange;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
-import io.zitipekko.transport.address.AddressText;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Our settings at systemd-resolved. They belong to an interface of our own, and vanish with it. */
@@ -17,21 +19,32 @@ final class ResolvedLink implements Registration {
 
     private static final String SOCKET = "run/systemd/resolve/io.systemd.Resolve";
 
+    private static final Duration READ_EVERY = Duration.ofSeconds(30);
+
+    /** Global, as the resolver is. Null while no link exists. */
+    private static volatile @Nullable ResolvedServers others;
+
     private final Machine machine;
-    private final InetSocketAddress server;
-    private final PoolRange pool;
+    private final Supplier<PoolRange> pool;
+    private final InstantSource clock;
     private final IdleTun tun;
     private String configured = "";
     private @Nullable WantedNames routed;
+    private String stamp = "";
 
-    ResolvedLink(Machine machine, InetSocketAddress server, PoolRange pool) throws IOException {
+    ResolvedLink(Machine machine, Supplier<PoolRange> pool, InstantSource clock) throws IOException {
         this.machine = machine;
-        this.server = server;
         this.pool = pool;
+        this.clock = clock;
         if (instance(machine).isEmpty()) {
             throw new IOException("it does not run in this network namespace");
         }
         this.tun = new IdleTun(INTERFACE);
+    }
+
+    /** The servers of the other links, while we are registered. */
+    static Optional<NameServers> otherServers() {
+        return Optional.ofNullable(others);
     }
 
     static boolean isInUse(Machine machine) {
@@ -64,26 +77,49 @@ final class ResolvedLink implements Registration {
     public boolean keep(WantedNames names) throws IOException {
         // While it restarts there is nothing to do, and no other method would help.
         String running = instance(machine).orElse("");
-        if (running.isEmpty() || (running.equals(configured) && names.equals(routed))) {
+        if (running.isEmpty()) {
             return false;
         }
-        if (!running.equals(configured)) {
-            // It ignores an interface that is down or has no address.
-            String own = pool.own().getHostAddress();
+        PoolRange range = pool.get();
+        boolean takesAll = readOtherServers().needsFallback();
+        String wanted = running + " " + range + " " + takesAll;
+        if (wanted.equals(configured) && names.equals(routed)) {
+            return false;
+        }
+        if (!wanted.equals(configured)) {
+            // It ignores an interface that is down or has no address. Before version 252.2 it sends its queries out of
+            // the
+            // interface, so only the interface's own address gets them.
+            String own = range.own().getHostAddress();
             machine.run(
                     "ip",
                     List.of("-batch", "-"),
-                    "address replace " + own + "/32 dev " + INTERFACE + "\nlink set " + INTERFACE + " up\n");
-            for (String feature : List.of("default-route", "llmnr", "dnssec", "dnsovertls")) {
+                    "address flush dev %2$s\naddress add %1$s/32 dev %2$s\nlink set %2$s up\n"
+                            .formatted(own, INTERFACE));
+            for (String feature : List.of("llmnr", "dnssec", "dnsovertls")) {
                 set(feature, List.of("no"));
             }
-            set("dns", List.of(server.getPort() == 53 ? server.getAddress().getHostAddress() : AddressText.of(server)));
+            set("default-route", List.of(takesAll ? "yes" : "no"));
+            set("dns", List.of(own));
         }
-        set("domain", RoutingDomains.of(names, pool));
+        set("domain", RoutingDomains.of(names, range));
         machine.run("resolvectl", List.of("flush-caches"), "");
-        configured = running;
+        configured = wanted;
         routed = names;
         return true;
+    }
+
+    /** It saves the settings of each link in a file, which only it may read. */
+    private ResolvedServers readOtherServers() throws IOException {
+        String now = machine.modified("run/systemd/resolve/netif") + " "
+                + machine.modified("run/systemd/resolve/resolv.conf") + " " + clock.millis() / READ_EVERY.toMillis();
+        ResolvedServers known = others;
+        if (known == null || !now.equals(stamp)) {
+            known = ResolvedServers.parse(machine.run("resolvectl", List.of("status", "--no-pager"), ""));
+            others = known;
+            stamp = now;
+        }
+        return known;
     }
 
     @Override
@@ -94,6 +130,7 @@ final class ResolvedLink implements Registration {
     @Override
     public void close() {
         tun.close();
+        others = null;
     }
 
     private void set(String setting, List<String> values) throws IOException {

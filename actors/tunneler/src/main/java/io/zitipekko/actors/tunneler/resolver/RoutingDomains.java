@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 
 /** The domains for which systemd-resolved is to ask us, as {@code resolvectl domain} takes them. */
 final class RoutingDomains {
-    /** systemd-resolved 252 refuses more for one interface. */
-    static final int MAX = 256;
+    /** systemd-resolved 252 takes 256 for one interface, but during a change it counts the old and the new ones. */
+    static final int MAX = 128;
 
     private RoutingDomains() {}
 

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.tunneler.resolver;
 
+import io.zitipekko.actors.tunneler.dns.NameServer;
 import io.zitipekko.actors.tunneler.dns.PoolRange;
-import io.zitipekko.actors.tunneler.dns.Upstream;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
 import io.zitipekko.transport.address.AddressText;
 import io.zitipekko.transport.retry.Backoff;
@@ -16,33 +16,30 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.UUID;
 import java.util.function.Consumer;
-import org.apache.pekko.Done;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps our name server registered with the system's resolver, by the first method that works, and checks the result.
- * It is no actor because all its work blocks; it has two threads, so that a slow check delays no change. Thread-safe.
+ * Keeps our name server registered with the system's resolver, by the first method that passes a lookup. A method that fails is
+ * undone, and the next one is tried. All methods block. One thread calls {@link #maintain}; any may call the others.
  */
 public final class SystemResolver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SystemResolver.class);
-
-    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(30);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(5);
+    /** A method that fails may disturb the machine's lookups while it is tried. */
+    private static final Backoff.Policy RETRIES =
+            Backoff.Policy.doubling(Duration.ofSeconds(5), Duration.ofMinutes(10));
 
     public enum Method {
         SYSTEMD_RESOLVED("systemd-resolved"),
-        RESOLVCONF("resolvconf"),
-        FILE("/etc/resolv.conf"),
-        INTERCEPTION("interception of port 53");
+        INTERCEPTION("interception of port 53"),
+        FILE("/etc/resolv.conf");
 
         private final String text;
 
@@ -64,197 +61,165 @@ public final class SystemResolver implements AutoCloseable {
     }
 
     /**
-     * @param server where our name server listens already
+     * @param server where our name server answers already. It also answers at the pool's own address
      * @param methods tried in this order; none if the user configures the system
      * @param exclusive whether {@link Method#FILE} disables the other name servers even without musl, as for a sidecar
-     * @param interception gets the machine's name servers whenever they change, and none at the end. It must lead
-     *     queries for them to our name server. Empty if that is impossible
+     * @param interception gets the machine's name servers whenever they change, and none at the end. When it returns, their
+     *     queries come to our name server
      */
     public record Settings(
             InetSocketAddress server,
-            PoolRange pool,
+            Supplier<PoolRange> pool,
             List<Method> methods,
             boolean exclusive,
-            Optional<Consumer<List<InetSocketAddress>>> interception) {}
+            Consumer<List<InetSocketAddress>> interception) {}
 
     /**
      * @param method empty if none is in place
-     * @param advice what is wrong and what to do, one line each
+     * @param advice why the check has failed and what to do, one line each
      */
     public record Status(Optional<Method> method, Check check, List<String> advice) {}
 
     private final Machine machine;
     private final Settings settings;
-    private final BooleanSupplier lookUp;
+    private final Function<String, List<InetAddress>> lookUp;
     private final InstantSource clock;
-    private final ScheduledExecutorService threads = new ScheduledThreadPoolExecutor(
-            2,
-            task -> {
-                Thread thread = new Thread(task, "ziti.system-resolver");
-                thread.setDaemon(true);
-                return thread;
-            },
-            new ThreadPoolExecutor.DiscardPolicy());
-    private final Backoff retries = new Backoff(Backoff.Policy.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1)));
+    private final Backoff retries = new Backoff(RETRIES);
     private final LogOnce warnings = new LogOnce();
-    private final CompletableFuture<Done> checked = new CompletableFuture<>();
-
-    /** Whether it still waits for the first name. */
-    private volatile boolean idle;
-
-    private volatile WantedNames names = WantedNames.NONE;
     private volatile Status status = new Status(Optional.empty(), Check.PENDING, List.of());
+    private Instant nextCheck = Instant.MIN;
+    private Instant nextAttempt = Instant.MIN;
+    private List<String> failures = List.of();
+    private String configuration = "";
 
-    // Guarded by this.
+    // Guarded by this, which no lookup holds.
     private @Nullable Registration registration;
     private @Nullable Method method;
-    private final List<String> failures = new ArrayList<>();
-    private Instant nextAttempt = Instant.MIN;
-    private Instant nextCheck = Instant.MAX;
-    private long changes;
-    private boolean doubted;
     private boolean closed;
 
-    SystemResolver(Machine machine, Settings settings, BooleanSupplier lookUp, InstantSource clock) {
+    /** Removes what an earlier tunneler has left. */
+    public SystemResolver(Settings settings) {
+        this(Machine.THIS, settings, ProgramLookups::of, InstantSource.system());
+    }
+
+    SystemResolver(
+            Machine machine, Settings settings, Function<String, List<InetAddress>> lookUp, InstantSource clock) {
         this.machine = machine;
         this.settings = settings;
         this.lookUp = lookUp;
         this.clock = clock;
-    }
-
-    /**
-     * Returns at once. It removes what an earlier tunneler has left, and registers when it gets its first name. What goes
-     * wrong is logged, shown in the {@link #status}, and tried again.
-     */
-    public static SystemResolver start(Settings settings) {
-        SystemResolver resolver = new SystemResolver(
-                Machine.THIS,
-                settings,
-                () -> NameCheck.systemAnswers(settings.pool().own()),
-                InstantSource.system());
-        resolver.idle = true;
-        resolver.threads.execute(resolver::sweepIfIdle);
-        resolver.repeat(resolver::keep, 1_000);
-        resolver.repeat(resolver::check, 250);
-        return resolver;
-    }
-
-    /** Call it after {@code AddressPool.want}, so that flushed caches fill with the new answers. Returns at once. */
-    public void update(WantedNames wanted) {
-        names = wanted;
-        if (!wanted.isEmpty()) {
-            idle = false;
+        try {
+            if (!settings.methods().isEmpty()) {
+                EditedFile.sweep(machine);
+                machine.removeResolvconfRecord();
+            }
+        } catch (IOException e) {
+            LOG.warn("cannot remove the name server of an earlier tunneler: {}", Explanation.of(e));
         }
-        threads.execute(this::keep);
     }
 
     public Status status() {
         return status;
     }
 
-    /** Completes after the first check, whatever its result. */
-    public CompletionStage<Done> checked() {
-        return checked.minimalCompletionStage();
+    /** What hides this name from programs although the system asks us, and what to do. */
+    public Optional<String> obstacleTo(String name) {
+        return NameCheck.obstacleTo(machine, name);
     }
 
-    /** Restores the system's resolver. Blocks. Call it before the name server stops. */
-    @Override
-    public synchronized void close() {
-        closed = true;
-        threads.shutdown();
+    /**
+     * Call it every second, and after {@code AddressPool.want}, so that flushed caches fill with the new answers. What goes wrong
+     * is shown in the {@link #status}, and tried again.
+     *
+     * @param now whether to check even if nothing has changed
+     * @return whether the resolver or its status has changed
+     */
+    public boolean maintain(WantedNames names, boolean now) {
+        Status before = status;
+        String seen = NameCheck.configuration(machine) + settings.pool().get();
+        boolean changed = !seen.equals(configuration) | keep(names);
+        if (!seen.equals(configuration)) {
+            configuration = seen;
+            nextAttempt = Instant.MIN;
+        }
+        if (changed || now || !clock.instant().isBefore(nextCheck)) {
+            publish(passes(names) || register(names));
+            nextCheck = clock.instant().plus(BETWEEN_CHECKS);
+        }
+        return changed || !before.equals(status);
+    }
+
+    private boolean passes(WantedNames names) {
+        if (!isRegistered() && !settings.methods().isEmpty()) {
+            return false;
+        }
+        // Another program may have undone our work, or the machine was busy.
+        return isAsked() || (repair(names) && isAsked());
+    }
+
+    /** The name is a new one each time, so no cache has it. */
+    private boolean isAsked() {
+        return lookUp.apply(UUID.randomUUID() + "." + NameServer.CHECK_DOMAIN + ".")
+                .contains(settings.pool().get().own());
+    }
+
+    /** Tries each method in turn. Returns whether one has passed. */
+    private boolean register(WantedNames names) {
+        if (settings.methods().isEmpty() || clock.instant().isBefore(nextAttempt)) {
+            return false;
+        }
         unregister();
-    }
-
-    private void repeat(Runnable task, long millis) {
-        Runnable logged = () -> {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                // The executor would drop the task without a word.
-                warnings.log(text -> LOG.error(text, e), "cannot maintain the system's resolver");
-            }
-        };
-        var unused = threads.scheduleWithFixedDelay(logged, 0, millis, TimeUnit.MILLISECONDS);
-    }
-
-    synchronized void keep() {
-        if (closed || idle) {
-            return;
-        }
-        if (registration != null) {
-            keep(registration);
-        } else if (!clock.instant().isBefore(nextAttempt)) {
-            register();
-            nextAttempt = clock.instant().plus(retries.next());
-            changed();
-        }
-    }
-
-    private void keep(Registration current) {
-        try {
-            // A repair after a failed check waits for the next regular one, or the two would chase each other.
-            if (current.keep(names) && !doubted) {
-                changed();
-            }
-            doubted = false;
-        } catch (IOException e) {
-            failures.add(method + ": " + Explanation.of(e));
-            unregister();
-            changed();
-        }
-    }
-
-    private void changed() {
-        changes++;
-        nextCheck = Instant.MIN;
-    }
-
-    private synchronized void sweepIfIdle() {
-        if (idle) {
-            sweep();
-        }
-    }
-
-    private void sweep() {
-        try {
-            if (!settings.methods().isEmpty()) {
-                EditedFile.sweep(machine);
-                ResolvconfRecord.sweep(machine);
-            }
-        } catch (IOException e) {
-            warnings.log(LOG::warn, "cannot remove the name server of an earlier tunneler: " + Explanation.of(e));
-        }
-    }
-
-    private void register() {
-        failures.clear();
-        sweep();
+        Optional<String> witness =
+                names.exempt().stream().sorted().limit(3).filter(this::resolves).findFirst();
+        List<String> failed = new ArrayList<>();
         for (Method next : settings.methods()) {
             try {
-                Registration opened = open(next);
-                if (opened != null) {
-                    registration = opened;
-                    method = next;
-                    opened.keep(names);
-                    return;
+                if (!open(next, names)) {
+                    continue;
                 }
+                if (!passes(names)) {
+                    if (NameCheck.bypassesDns(machine)) {
+                        // No method can pass, but programs with a resolver of their own can use this one.
+                        break;
+                    }
+                    throw new IOException("programs do not ask us then");
+                }
+                // Twice, because a datagram may get lost.
+                if (witness.isPresent()
+                        && Stream.of(witness.get(), witness.get()).noneMatch(this::resolves)) {
+                    throw new IOException(witness.get() + " does not resolve then");
+                }
+                failed.forEach(failure -> LOG.info("cannot use {}", failure));
+                retries.reset();
+                nextAttempt = Instant.MIN;
+                return true;
             } catch (IOException e) {
-                failures.add(next + ": " + Explanation.of(e));
+                failed.add(next + ": " + Explanation.of(e));
                 unregister();
             }
         }
+        failures = failed;
+        nextAttempt = clock.instant().plus(retries.next());
+        return false;
     }
 
-    /** Null if the system does not use this method. */
-    private @Nullable Registration open(Method wanted) throws IOException {
-        return switch (wanted) {
-            case SYSTEMD_RESOLVED ->
-                ResolvedLink.isInUse(machine) ? new ResolvedLink(machine, settings.server(), settings.pool()) : null;
-            case RESOLVCONF -> ResolvconfRecord.isInUse(machine) ? new ResolvconfRecord(machine, atPort53()) : null;
+    private boolean resolves(String name) {
+        return !lookUp.apply(name).isEmpty();
+    }
+
+    /** False if the system does not use this method. */
+    private synchronized boolean open(Method wanted, WantedNames names) throws IOException {
+        if (closed || (wanted == Method.SYSTEMD_RESOLVED && !ResolvedLink.isInUse(machine))) {
+            return false;
+        }
+        registration = switch (wanted) {
+            case SYSTEMD_RESOLVED -> new ResolvedLink(machine, settings.pool(), clock);
+            case INTERCEPTION -> new InterceptedServers(machine, settings.interception());
             case FILE -> new EditedFile(machine, atPort53(), settings.exclusive());
-            case INTERCEPTION ->
-                settings.interception().map(InterceptedServers::new).orElse(null);
         };
+        method = wanted;
+        registration.keep(names);
+        return true;
     }
 
     private InetAddress atPort53() throws IOException {
@@ -265,7 +230,31 @@ public final class SystemResolver implements AutoCloseable {
         return settings.server().getAddress();
     }
 
-    private void unregister() {
+    private synchronized boolean isRegistered() {
+        return registration != null;
+    }
+
+    /** Returns whether anything has changed. */
+    private synchronized boolean keep(WantedNames names) {
+        try {
+            return registration != null && registration.keep(names);
+        } catch (IOException e) {
+            warnings.log(LOG::warn, "cannot keep our name server in " + method + ": " + Explanation.of(e));
+            unregister();
+            return true;
+        }
+    }
+
+    /** Returns whether a registration is in place. */
+    private synchronized boolean repair(WantedNames names) {
+        if (registration != null) {
+            registration.doubt();
+            keep(names);
+        }
+        return registration != null;
+    }
+
+    private synchronized void unregister() {
         try {
             if (registration != null) {
                 registration.close();
@@ -277,76 +266,26 @@ public final class SystemResolver implements AutoCloseable {
         method = null;
     }
 
-    void check() {
-        long before;
-        synchronized (this) {
-            if (closed || clock.instant().isBefore(nextCheck)) {
-                return;
-            }
-            before = changes;
-        }
-        boolean passed = lookUp.getAsBoolean();
-        List<String> obstacles = NameCheck.obstacles(machine, names);
-        synchronized (this) {
-            if (!closed && (passed || changes == before)) {
-                publish(passed, obstacles);
-                nextCheck = changes == before ? clock.instant().plus(BETWEEN_CHECKS) : Instant.MIN;
-            }
-        }
-    }
-
-    private void publish(boolean passed, List<String> obstacles) {
-        List<String> advice = new ArrayList<>(obstacles);
-        if (passed) {
-            retries.reset();
-        } else {
+    private synchronized void publish(boolean passed) {
+        List<String> advice = new ArrayList<>();
+        if (!passed && NameCheck.bypassesDns(machine)) {
+            advice.add("programs ask no name server: add 'dns' to the line 'hosts:' in /etc/nsswitch.conf");
+        } else if (!passed) {
+            advice.add("the system does not ask our name server: make " + AddressText.of(settings.server())
+                    + " its first name server");
             failures.forEach(failure -> advice.add("cannot use " + failure));
-            advice.add("the system does not ask our name server, so programs cannot reach services by name: make "
-                    + AddressText.of(settings.server()) + " its first name server");
-            if (registration != null) {
-                registration.doubt();
-                doubted = true;
-            }
         }
-        Status next =
-                new Status(Optional.ofNullable(method), passed ? Check.PASSED : Check.FAILED, List.copyOf(advice));
-        if (!next.equals(status)) {
-            if (passed) {
-                LOG.info("the system asks our name server{}", method == null ? "" : ", through " + method);
-            }
-            advice.forEach(LOG::warn);
-            status = next;
+        Status next = new Status(Optional.ofNullable(method), passed ? Check.PASSED : Check.FAILED, advice);
+        if (passed && !closed && !next.equals(status)) {
+            LOG.info("the system asks our name server{}", method == null ? "" : ", through " + method);
         }
-        checked.complete(Done.done());
+        status = next;
     }
 
-    /** For a user who may change neither the resolver nor its file. */
-    private final class InterceptedServers implements Registration {
-        private final Consumer<List<InetSocketAddress>> interception;
-        private final MachineNameServers servers = new MachineNameServers(machine, clock);
-        private List<InetSocketAddress> intercepted = List.of();
-
-        InterceptedServers(Consumer<List<InetSocketAddress>> interception) {
-            this.interception = interception;
-        }
-
-        @Override
-        public boolean keep(WantedNames wanted) {
-            return intercept(servers.get().stream().map(Upstream::address).toList());
-        }
-
-        @Override
-        public void close() {
-            intercept(List.of());
-        }
-
-        private boolean intercept(List<InetSocketAddress> now) {
-            boolean changed = !now.equals(intercepted);
-            if (changed) {
-                interception.accept(now);
-                intercepted = now;
-            }
-            return changed;
-        }
+    /** Restores the system's resolver. Call it before the name server stops. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        unregister();
     }
 }

@@ -11,17 +11,19 @@ import java.util.List;
 
 /** An IP version, with the names that Linux and its tools have for it. */
 public enum IpFamily {
-    V4(LibC.AF_INET, "ip", "-4", "127.0.0.1"),
-    V6(LibC.AF_INET6, "ip6", "-6", "::1");
+    V4(LibC.AF_INET, "ip", "ipv4", "-4", "127.0.0.1"),
+    V6(LibC.AF_INET6, "ip6", "ipv6", "-6", "::1");
 
     final int domain;
     final String nft;
+    final String protocol;
     final String ipOption;
     final String loopback;
 
-    IpFamily(int domain, String nft, String ipOption, String loopback) {
+    IpFamily(int domain, String nft, String protocol, String ipOption, String loopback) {
         this.domain = domain;
         this.nft = nft;
+        this.protocol = protocol;
         this.ipOption = ipOption;
         this.loopback = loopback;
     }

@@ -5,50 +5,47 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.sun.jna.LastErrorException;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException.Missing;
 import io.zitipekko.actors.tunneler.tproxy.TransparentListeners.Ports;
-import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.OwnSockets;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the nftables table and the policy routing of this network namespace. A shell waits for the end of a pipe from
- * this process, and then removes both, so that even SIGKILL leaves nothing. If the shell is killed too, the next start
- * does its work.
+ * Owns the nftables tables and the policy routing of this network namespace, and adapts them to the machine's other rules and
+ * routes. The {@link Janitor} removes them. If it is killed too, the next start does its work.
  */
 final class KernelRules implements Kernel {
     private static final Logger LOG = LoggerFactory.getLogger(KernelRules.class);
-    private static final Program SHELL = new Program(Path.of("/bin/sh"));
+
+    /** All that the rules depend on. */
+    private record State(
+            Wanted wanted, Surroundings surroundings, Map<IpFamily, Integer> priorities, boolean wireGuard) {}
 
     private final Program ip;
-    private final Program nft;
+    private final Janitor janitor;
     private final NftTable table;
     private final Map<IpFamily, Ports> listeners;
     private final int lock;
     private final Map<IpFamily, Set<String>> routing = new EnumMap<>(IpFamily.class);
 
-    private @Nullable Process janitor;
     /** Null while the kernel's state is unknown. */
-    private @Nullable Wanted applied;
+    private @Nullable State applied;
 
     private List<String> routingSeen = List.of();
-    private List<String> collisions = List.of();
     private boolean closed;
 
     private KernelRules(Map<IpFamily, Ports> listeners) throws IOException {
         this.ip = Program.ip();
-        this.nft = Program.nft();
-        this.table = new NftTable(nft);
+        this.janitor = new Janitor(ip, Program.nft());
+        this.table = new NftTable(Program.nft());
         this.listeners = listeners;
         this.lock = lock();
     }
@@ -82,45 +79,70 @@ final class KernelRules implements Kernel {
     }
 
     @Override
-    public synchronized List<String> converge(Wanted wanted) throws IOException {
+    public synchronized Surroundings converge(Wanted wanted) throws IOException {
         if (closed) {
             throw new IOException("interception has stopped");
         }
-        if (janitor == null || !janitor.isAlive()) {
-            janitor = SHELL.startDetached(script("trap '' HUP INT TERM; read -r _; sweep \"$@\""));
-        }
-        if (applied != null && !(table.isIntact() && showRouting().equals(routingSeen))) {
+        janitor.keepWaiting();
+        Map<IpFamily, String> shown = showRouting(wanted);
+        if (applied != null && !table.isIntact()) {
             LOG.warn("another program has removed the rules for interception: restoring them");
             applied = null;
         }
         if (applied == null) {
             table.release();
-            SHELL.run("", script("sweep \"$@\""));
+            janitor.sweep();
             routing.clear();
             table.create();
+        } else if (!ours(shown).equals(routingSeen)) {
+            LOG.warn("another program has removed the routing rules for interception: restoring them");
+            // The table stays, because it knows the open connections.
+            janitor.sweepRouting();
+            routing.clear();
         }
-        if (!wanted.equals(applied)) {
-            change(wanted);
+        State next = stateFor(wanted, shown);
+        if (!next.equals(applied) || routing.isEmpty() || !table.has(Guard.TABLE)) {
+            change(next);
         }
-        return collisions;
+        return next.surroundings();
     }
 
-    private void change(Wanted wanted) throws IOException {
-        Wanted before = applied;
+    private static State stateFor(Wanted wanted, Map<IpFamily, String> shown) {
+        Map<IpFamily, Integer> priorities = new EnumMap<>(IpFamily.class);
+        shown.forEach((family, text) -> priorities.put(family, RoutingPlan.priority(text)));
+        String all = String.join("\n", shown.values());
+        return new State(
+                wanted, Surroundings.of(wanted, MachineRoutes.onLink(all)), priorities, RoutingPlan.hasWireGuard(all));
+    }
+
+    private void change(State next) throws IOException {
+        Wanted wanted = next.wanted();
         OwnSockets.mark(
                 Marks.OWN, address -> wanted.hostSources().stream().anyMatch(source -> source.contains(address)));
         // A refused transaction changes nothing, so the former rules stay in force.
-        table.run(Ruleset.of(wanted, listeners));
-        applied = null;
+        String rules = Ruleset.of(wanted, next.surroundings(), listeners) + "; " + Guard.of(wanted, listeners.keySet());
+        if (!next.wireGuard() || !isAccepted(rules + "; " + Guard.pastWireGuard(listeners.keySet()))) {
+            table.run(rules);
+        }
+        applied = next;
+        // After a failure, the next call finds the routing changed.
+        routingSeen = List.of("unknown");
         for (IpFamily family : listeners.keySet()) {
             String routes = wanted.hostSources().isEmpty() ? "" : ip.run("", family.ipOption, "route", "show");
-            route(family, RoutingPlan.of(family, wanted, routes));
+            int priority = Objects.requireNonNull(next.priorities().get(family));
+            route(family, RoutingPlan.of(family, wanted, routes, priority));
         }
-        routingSeen = showRouting();
-        if (before == null || !before.pool().equals(wanted.pool())) {
-            collisions = findCollisions(wanted.pool());
+        routingSeen = ours(showRouting(Wanted.NOTHING));
+    }
+
+    private boolean isAccepted(String rules) {
+        try {
+            table.run(rules);
+            return true;
+        } catch (IOException e) {
+            LOG.warn("cannot add the rules that let replies pass those of wg-quick: {}", e.getMessage());
+            return false;
         }
-        applied = wanted;
     }
 
     private void route(IpFamily family, Set<String> plan) throws IOException {
@@ -138,41 +160,26 @@ final class KernelRules implements Kernel {
         routing.put(family, plan);
     }
 
-    /** Our own lines only, so that the rules of other programs may come and go. */
-    private List<String> showRouting() {
-        List<String> lines = new ArrayList<>();
+    private Map<IpFamily, String> showRouting(Wanted wanted) throws IOException {
+        boolean onLink = wanted.ownLanFirst() && !wanted.networks().isEmpty();
+        Map<IpFamily, String> shown = new EnumMap<>(IpFamily.class);
         for (IpFamily family : listeners.keySet()) {
-            try {
-                ip.run(RoutingPlan.SHOW, family.ipOption, "-batch", "-")
-                        .lines()
-                        .filter(RoutingPlan::isOurs)
-                        .forEach(lines::add);
-            } catch (IOException e) {
-                lines.add(String.valueOf(e.getMessage()));
-            }
+            String commands = (onLink ? MachineRoutes.showOnLink(family) : "") + RoutingPlan.SHOW;
+            // It fails for a table that does not exist.
+            shown.put(
+                    family,
+                    ip.attempt(commands, family.ipOption, "-force", "-batch", "-")
+                            .output());
         }
-        return lines;
+        return shown;
     }
 
-    private List<String> findCollisions(List<AddressRange> pool) throws IOException {
-        List<String> found = new ArrayList<>();
-        for (AddressRange part : pool) {
-            if (listeners.containsKey(IpFamily.of(part))) {
-                String routes = ip.run("", IpFamily.of(part).ipOption, "-oneline", "route", "show", "table", "all");
-                found.addAll(RoutingPlan.collisions(part, routes));
-            }
-        }
-        return List.copyOf(found);
-    }
-
-    private String[] script(String commands) {
-        return new String[] {
-            "-c",
-            RoutingPlan.SWEEP + commands,
-            "ziti-pekko-sweep",
-            ip.file().toString(),
-            nft.file().toString()
-        };
+    /** Our own lines only, so that the rules of other programs may come and go. */
+    private static List<String> ours(Map<IpFamily, String> shown) {
+        return shown.values().stream()
+                .flatMap(String::lines)
+                .filter(RoutingPlan::isOurs)
+                .toList();
     }
 
     @Override
@@ -183,14 +190,7 @@ final class KernelRules implements Kernel {
         closed = true;
         table.release();
         try {
-            if (janitor != null && janitor.isAlive()) {
-                CompletableFuture<Boolean> inTime = Program.deadline(janitor);
-                janitor.getOutputStream().close();
-                janitor.onExit().join();
-                inTime.complete(true);
-            } else {
-                SHELL.run("", script("sweep \"$@\""));
-            }
+            janitor.finish();
         } catch (IOException e) {
             LOG.warn("the routing rules for interception stay until the next start: {}", e.getMessage());
         } finally {

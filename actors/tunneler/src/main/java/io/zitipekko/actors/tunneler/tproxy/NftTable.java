@@ -27,7 +27,8 @@ final class NftTable {
 
     /** The table must not exist. */
     void create() throws IOException {
-        owner = new Owner(nft.startDetached("-i"));
+        // Unless it is terse, it reads all elements of all sets to list a chain.
+        owner = new Owner(nft.startDetached("-i", "-t"));
         try {
             run("create table " + Ruleset.TABLE + " { flags owner; }");
         } catch (IOException e) {
@@ -37,20 +38,28 @@ final class NftTable {
         }
     }
 
-    /** Runs one line as one transaction. */
-    void run(String commands) throws IOException {
-        if (owner == null) {
-            nft.run(commands + "\n", "-f", "-");
-        } else {
-            owner.run(commands);
+    /** Runs one line as one transaction, and returns its output. */
+    String run(String commands) throws IOException {
+        try {
+            return owner == null ? nft.run(commands + "\n", "-t", "-f", "-") : owner.run(commands);
+        } catch (IOException e) {
+            throw String.valueOf(e.getMessage()).contains("Message too long")
+                    ? new IOException(
+                            "the services have too many addresses and ports for nft in a user namespace (about 8,000):"
+                                    + " give this identity fewer, or run the tunneler as real root",
+                            e)
+                    : e;
         }
     }
 
     boolean isIntact() {
+        return owner == null ? has(Ruleset.TABLE) : owner.process.isAlive();
+    }
+
+    /** Whether a table of ours has its rules. */
+    boolean has(String table) {
         try {
-            return owner == null
-                    ? nft.run("", "list chain " + Ruleset.TABLE + " output").contains("jump choose")
-                    : owner.process.isAlive();
+            return run("list chain " + table + " postrouting").contains(" drop");
         } catch (IOException gone) {
             return false;
         }
@@ -75,7 +84,7 @@ final class NftTable {
             this.out = process.inputReader(UTF_8);
         }
 
-        void run(String commands) throws IOException {
+        String run(String commands) throws IOException {
             CompletableFuture<Boolean> inTime = Program.deadline(process);
             try {
                 // Success prints nothing, so a second command shows where the answer ends.
@@ -87,7 +96,7 @@ final class NftTable {
                         if (answer.indexOf("Error") >= 0) {
                             throw new IOException("nft failed: " + Program.complaint(answer.toString()));
                         }
-                        return;
+                        return answer.toString();
                     }
                     answer.append(line).append('\n');
                 }

@@ -58,7 +58,7 @@ public final class Preflight {
                 : new InterceptionUnavailableException(
                         Missing.KERNEL_FEATURE,
                         "the kernel refuses the rules for interception (" + reason + "): it needs Linux 5.6 or newer"
-                                + " with policy routing. Load the modules with 'modprobe -a nft_tproxy nft_ct"
+                                + " with policy routing. Load the modules with 'modprobe -a nft_tproxy nft_socket nft_ct"
                                 + " nft_fib_inet nft_reject_inet'");
     }
 }

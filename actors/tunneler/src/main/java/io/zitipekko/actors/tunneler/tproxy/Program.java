@@ -69,6 +69,17 @@ public record Program(Path file) {
 
     /** Returns the output, and fails unless the exit code is 0. */
     public String run(String input, String... arguments) throws IOException {
+        Result result = attempt(input, arguments);
+        if (result.exitCode() != 0) {
+            throw new IOException(file.getFileName() + " failed: " + complaint(result.output()));
+        }
+        return result.output();
+    }
+
+    record Result(int exitCode, String output) {}
+
+    /** Fails only if the program does not start, or does not end in time. */
+    Result attempt(String input, String... arguments) throws IOException {
         Process process = builder(List.of(), arguments).start();
         CompletableFuture<Boolean> inTime = deadline(process);
         // A program that complains about each line would otherwise wait for us, and we for it.
@@ -77,11 +88,11 @@ public record Program(Path file) {
         writer.start();
         try {
             String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-            if (process.waitFor() != 0) {
-                throw new IOException(
-                        file.getFileName() + " failed: " + (inTime.isDone() ? "timeout" : complaint(output)));
+            int exitCode = process.waitFor();
+            if (exitCode != 0 && inTime.isDone()) {
+                throw new IOException(file.getFileName() + " failed: timeout");
             }
-            return output;
+            return new Result(exitCode, output);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException(file.getFileName() + " was interrupted");

@@ -23,16 +23,21 @@ final class RoutingPlan {
     private static final List<Integer> TABLES = List.of(MARKED, SOURCES, LAST_RESORT);
 
     /**
-     * Removes all that a tunneler may have left. A shell function: {@code $1} is {@code ip}, and {@code $2} is
+     * Removes all that a tunneler may have left. Shell functions: {@code $1} is {@code ip}, and {@code $2} is
      * {@code nft}. The table goes first, so that nothing is marked without a route.
      */
     static final String SWEEP =
             """
             sweep() {
-              "$2" delete table %s
+              "$2" delete table %1$s
+              unroute "$@"
+            } >/dev/null 2>&1
+            unroute() {
               for family in -4 -6; do
-                while "$1" $family rule del fwmark %d; do :; done
-                for table in %d %d %d; do
+                for mark in %2$d %2$d/%6$d; do
+                  while "$1" $family rule del fwmark $mark; do :; done
+                done
+                for table in %3$d %4$d %5$d; do
                   while "$1" $family rule del table $table; do :; done
                   "$1" $family route flush table $table
                 done
@@ -40,11 +45,13 @@ final class RoutingPlan {
               return 0
             } >/dev/null 2>&1
             """
-                    .formatted(Ruleset.TABLE, ARRIVED, MARKED, SOURCES, LAST_RESORT);
+                    .formatted(Ruleset.TABLE, ARRIVED, MARKED, SOURCES, LAST_RESORT, Marks.MASK);
 
     /** Input for {@code ip -batch} that shows whether the plan is still in force. */
     static final String SHOW = "rule show\nroute show table " + MARKED + "\n";
 
+    private static final int USUAL_PRIORITY = 100;
+    private static final Pattern RULE = Pattern.compile("^(\\d{1,9}):\\s.*", Pattern.MULTILINE);
     private static final Pattern GATEWAY = Pattern.compile("\\svia (?:inet6? )?([\\p{XDigit}:.]+)");
 
     private RoutingPlan() {}
@@ -53,15 +60,16 @@ final class RoutingPlan {
      * Commands with {@code %s} in place of {@code add} or {@code del}. systemd-networkd spares the protocol 'kernel'.
      *
      * @param routes the output of {@code ip route show}; needed only with host sources
+     * @param priority from {@link #priority}. Rules of equal priority apply in the order in which they were added
      */
-    static Set<String> of(IpFamily family, Wanted wanted, String routes) {
+    static Set<String> of(IpFamily family, Wanted wanted, String routes, int priority) {
         Set<String> plan = new LinkedHashSet<>();
         plan.add(route("default", MARKED));
         // With src_valid_mark, which WireGuard sets, rp_filter looks up the way back with the mark, and as if from lo.
-        plan.add(rule(99, "iif lo fwmark " + ARRIVED + " lookup main"));
-        plan.add(rule(100, "fwmark " + ARRIVED + " lookup " + MARKED));
-        plan.add(rule(100, "fwmark " + LOOPED + " lookup " + MARKED));
-        plan.add(rule(101, "lookup " + SOURCES));
+        plan.add(rule(priority, "iif lo " + fwmark(ARRIVED) + " lookup main"));
+        plan.add(rule(priority, fwmark(ARRIVED) + " lookup " + MARKED));
+        plan.add(rule(priority, fwmark(LOOPED) + " lookup " + MARKED));
+        plan.add(rule(priority, "lookup " + SOURCES));
         // The ports hide these routes from 'fib daddr type', and from ping.
         plan.add(rule(32_800, "iif lo dport 1-65534 lookup " + LAST_RESORT));
         // This machine must still reach its gateways, controllers, routers and name servers.
@@ -82,35 +90,34 @@ final class RoutingPlan {
     }
 
     /**
-     * The routes that share addresses with the pool.
+     * A priority before the rules of all other programs. {@code wg-quick} puts its own before the first that it finds.
      *
-     * @param routes the output of {@code ip -oneline route show table all}
+     * @param shown the output of {@link #SHOW}
      */
-    static List<String> collisions(AddressRange pool, String routes) {
-        return routes.lines()
-                .filter(line -> TABLES.stream().noneMatch(table -> line.contains(" table " + table + " ")))
-                // The interface that we make for systemd-resolved has the pool's first address.
-                .filter(line -> !line.contains(" dev ziti-dns "))
-                .filter(line -> collides(pool, line.replaceFirst("^[a-z]+ (?=[0-9a-f:]+[.:])", "")))
-                .map(String::strip)
-                .toList();
+    static int priority(String shown) {
+        return RULE.matcher(shown)
+                .results()
+                .filter(rule -> !isOurs(rule.group()))
+                .mapToInt(rule -> Integer.parseInt(rule.group(1)) - 1)
+                .filter(before -> before > 0)
+                .reduce(USUAL_PRIORITY, Math::min);
     }
 
-    /** Whether a line that {@link #SHOW} prints is part of the plan. */
+    /** Whether {@code wg-quick} has the default route. */
+    static boolean hasWireGuard(String shown) {
+        return shown.contains("not from all fwmark ");
+    }
+
+    /** Whether a rule or route that {@code ip} prints is part of the plan. */
     static boolean isOurs(String line) {
-        return line.startsWith("local ")
-                || line.contains("fwmark 0x" + Integer.toHexString(ARRIVED) + " ")
-                || TABLES.stream().anyMatch(table -> line.contains("lookup " + table));
+        return line.startsWith("local default dev lo proto kernel")
+                || line.contains(fwmark(ARRIVED) + " ")
+                || TABLES.stream()
+                        .anyMatch(table -> line.contains("lookup " + table) || line.contains("table " + table));
     }
 
-    private static boolean collides(AddressRange pool, String route) {
-        String destination = route.split(" ", 2)[0];
-        if (!destination.matches("[0-9a-f]*[.:][0-9a-f.:/]*")) {
-            return false;
-        }
-        AddressRange routed = AddressRange.parse(destination);
-        // VPNs replace the default route by a few very wide ones.
-        return pool.contains(routed) || routed.prefixLength() >= 8 && routed.contains(pool);
+    private static String fwmark(int mark) {
+        return "fwmark 0x" + Integer.toHexString(mark) + "/0x" + Integer.toHexString(Marks.MASK);
     }
 
     private static String rule(int priority, String rule) {

@@ -30,8 +30,8 @@ final class RuleKeeper extends AbstractBehavior<RuleKeeper.Command> {
 
     sealed interface Command {}
 
-    /** @param applied gets the pool's collisions when this state or a later one is in force, or the first failure */
-    record Apply(Wanted wanted, CompletableFuture<List<String>> applied) implements Command {}
+    /** @param applied completes when this state or a later one is in force, or with the first failure */
+    record Apply(Wanted wanted, CompletableFuture<Surroundings> applied) implements Command {}
 
     enum Stop implements Command {
         INSTANCE
@@ -41,7 +41,7 @@ final class RuleKeeper extends AbstractBehavior<RuleKeeper.Command> {
         INSTANCE
     }
 
-    private record Converged(List<String> collisions) implements Command {}
+    private record Converged(Surroundings found) implements Command {}
 
     private record Failed(Throwable reason) implements Command {}
 
@@ -52,12 +52,11 @@ final class RuleKeeper extends AbstractBehavior<RuleKeeper.Command> {
     private final Backoff retries =
             new Backoff(Backoff.Policy.doubling(Duration.ofMillis(250), Duration.ofSeconds(30)));
     private final LogOnce failures = new LogOnce();
-    private final List<CompletableFuture<List<String>>> waiting = new ArrayList<>();
+    private final List<CompletableFuture<Surroundings>> waiting = new ArrayList<>();
 
     private Wanted wanted = Wanted.NOTHING;
-    private List<String> collisions = List.of();
     /** Those who wait for the change that is running; null if none is. */
-    private @Nullable List<CompletableFuture<List<String>>> running;
+    private @Nullable List<CompletableFuture<Surroundings>> running;
 
     private RuleKeeper(
             ActorContext<Command> context,
@@ -112,7 +111,7 @@ final class RuleKeeper extends AbstractBehavior<RuleKeeper.Command> {
         return this;
     }
 
-    private List<String> convergeNow(Wanted next) {
+    private Surroundings convergeNow(Wanted next) {
         try {
             return kernel.converge(next);
         } catch (IOException e) {
@@ -125,17 +124,7 @@ final class RuleKeeper extends AbstractBehavior<RuleKeeper.Command> {
         if (failures.clear()) {
             getContext().getLog().info("the rules for interception are up to date again");
         }
-        if (!converged.collisions().isEmpty() && !converged.collisions().equals(collisions)) {
-            getContext()
-                    .getLog()
-                    .warn(
-                            "the address pool {} collides with the route '{}', whose hosts are now unreachable: choose"
-                                    + " another range with dnsSvcIpRange",
-                            wanted.pool(),
-                            converged.collisions().get(0));
-        }
-        collisions = converged.collisions();
-        finish().forEach(applied -> applied.complete(collisions));
+        finish().forEach(applied -> applied.complete(converged.found()));
         return next(CHECK_EVERY);
     }
 
@@ -147,8 +136,8 @@ final class RuleKeeper extends AbstractBehavior<RuleKeeper.Command> {
         return next(retries.next());
     }
 
-    private List<CompletableFuture<List<String>>> finish() {
-        List<CompletableFuture<List<String>>> served = running == null ? List.of() : running;
+    private List<CompletableFuture<Surroundings>> finish() {
+        List<CompletableFuture<Surroundings>> served = running == null ? List.of() : running;
         running = null;
         return served;
     }

@@ -1,18 +1,18 @@
 package io.zitipekko.actors.tunneler.tproxy;
 
+import static io.zitipekko.actors.tunneler.tproxy.FlowSets.update;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.ARRIVED;
-import static io.zitipekko.actors.tunneler.tproxy.Marks.BORROWED;
-import static io.zitipekko.actors.tunneler.tproxy.Marks.INTERCEPTED;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.LOOPED;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.OWN;
+import static io.zitipekko.actors.tunneler.tproxy.Marks.REFUSED;
 import static io.zitipekko.actors.tunneler.tproxy.Marks.REPLY;
-import static java.util.stream.Collectors.joining;
+import static io.zitipekko.actors.tunneler.tproxy.TableScript.SYN;
+import static io.zitipekko.actors.tunneler.tproxy.TableScript.TCP_OR_UDP;
 
 import io.zitipekko.actors.tunneler.tproxy.TransparentListeners.Ports;
 import io.zitipekko.actors.tunneler.tproxy.Wanted.Entry;
 import io.zitipekko.transport.address.AddressRange;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,109 +23,181 @@ import java.util.Map;
  * Writes the nftables commands that replace all rules of our table in one transaction.
  *
  * <pre>
- *   output ------+                            +-- (route back to lo) -- prerouting --+
- *                +-- choose -- wanted -- take +                                      +-- deliver
- *   prerouting --+  (from a LAN interface)    +--------------------------------------+
+ *   output ------+                            +-- (route back to lo) -- looped --+
+ *                +-- choose -- wanted -- take +                                  +-- deliver -- input
+ *   prerouting --+  (from a LAN interface)    +----------------------------------+
  * </pre>
  *
- * A flow's first packet decides, and conntrack remembers. So a change disturbs no open connection, and the replies of
- * this machine's servers are not intercepted even if their clients are in an intercepted network.
+ * A connection's SYN decides, and {@link FlowSets} remember. So a change disturbs no open connection, and the replies of this
+ * machine's servers are not intercepted even if their clients are in an intercepted network.
+ *
+ * <p>The chains that choose come after those of other programs: their NAT goes first, and they cannot overwrite our mark. The
+ * chain that reads the mark comes before theirs.
  */
 final class Ruleset {
     static final String TABLE = "inet ziti_pekko";
 
     private static final String NOT_REMOTE = "{ local, broadcast, multicast }";
+    private static final String FIRST = "priority -310; }";
+    private static final String LAST = "priority 110; }";
 
     /** Networks of one prefix length are equal or disjoint, so the elements of a group's set never overlap. */
     private record Group(IpFamily family, Wanted.Protocol protocol, int prefix, List<AddressRange> sources) {}
 
+    private final TableScript script = new TableScript(TABLE);
     private final Wanted wanted;
+    private final Surroundings surroundings;
     private final Map<IpFamily, Ports> listeners;
-    private final List<String> commands = new ArrayList<>();
 
-    private Ruleset(Wanted wanted, Map<IpFamily, Ports> listeners) {
+    private Ruleset(Wanted wanted, Surroundings surroundings, Map<IpFamily, Ports> listeners) {
         this.wanted = wanted;
+        this.surroundings = surroundings;
         this.listeners = listeners;
     }
 
     /** One line. The table must exist. Families without a listener are left out. */
-    static String of(Wanted wanted, Map<IpFamily, Ports> listeners) {
-        Ruleset rules = new Ruleset(wanted, listeners);
-        rules.chains();
+    static String of(Wanted wanted, Surroundings surroundings, Map<IpFamily, Ports> listeners) {
+        Ruleset rules = new Ruleset(wanted, surroundings, listeners);
+        rules.script.chains(
+                "raw { type filter hook output " + FIRST,
+                "output { type route hook output " + LAST,
+                "looped { type filter hook prerouting " + FIRST,
+                "prerouting { type filter hook prerouting " + LAST,
+                "input { type filter hook input " + FIRST,
+                "postrouting { type filter hook postrouting " + FIRST);
+        rules.script.chains("own", "names", "choose", "known", "wanted", "take", "remember", "deliver", "delivered");
+        rules.forgetRestoredMarks();
+        listeners.keySet().forEach(rules::nameServers);
+        listeners.keySet().forEach(rules::flows);
         rules.output();
         rules.prerouting();
-        rules.choose();
         rules.wanted();
         rules.guards();
-        return String.join("; ", rules.commands);
+        return rules.script.toString();
     }
 
-    private void chains() {
-        chain("output { type route hook output priority -150; }");
-        chain("unrouted { type filter hook output priority -149; }");
-        chain("prerouting { type filter hook prerouting priority -150; }");
-        chain("postrouting { type filter hook postrouting priority -150; }");
-        List.of("choose", "wanted", "take", "deliver").forEach(this::chain);
-        commands.add("flush table " + TABLE);
+    /** Other programs save marks in conntrack, and put them on the replies. */
+    private void forgetRestoredMarks() {
+        String forget = "meta mark & " + Marks.MASK + " " + REFUSED + "-" + ARRIVED + " " + Marks.set(0);
+        script.rule("output", forget);
+        script.rule("prerouting", "iif lo accept");
+        script.rule("prerouting", forget);
+    }
+
+    /** Without conntrack there is no NAT, which would change the address of Docker's name server. */
+    private void nameServers(IpFamily family) {
+        List<String> servers = TableScript.endpoints(family, wanted.nameServers());
+        String query = TCP_OR_UDP + " " + family.nft + " daddr . th dport";
+        script.rule("raw", Marks.is(OWN) + " return");
+        script.rule("raw", query, servers, "notrack");
+        script.rule("raw", Marks.is(REPLY) + " " + family.nft + " saddr . th sport", servers, "notrack");
+        script.rule("names", query, servers, Marks.set(LOOPED));
+        // A query that cannot be routed to us, such as one that is bound to an interface, gets the real server.
+        script.rule("postrouting", query, servers, "accept");
+    }
+
+    private void flows(IpFamily family) {
+        FlowSets flows = new FlowSets(script, family);
+        flows.remember("remember");
+        flows.endAtReset("output", "");
+        flows.forgetAtSyn("choose");
+        flows.known().forEach(match -> script.rule("known", match + " goto take"));
+
+        // The answers to a connection from a borrowed address come to us like the packets of a client.
+        List<AddressRange> borrowable = family.outermost(wanted.hostSources());
+        String borrowed = flows.define("borrowed");
+        script.rule("own", family.nft + " saddr", borrowable, flows.expectAnswers());
+        script.rule("own", family.nft + " saddr", borrowable, update(borrowed, flows.answered("udp"), "5m"));
+        script.rule(
+                "known",
+                flows.flow("udp") + " " + borrowed + " " + update(borrowed, flows.flow("udp"), "5m") + " goto take");
+        script.rule("prerouting", family.nft + " daddr", borrowable, "jump known");
+
+        // A datagram that answers one from an intercepted network is no client's.
+        String served = flows.define("served");
+        script.rule("choose", flows.flow("udp") + " " + served + " return");
+        script.rule(
+                "prerouting",
+                family.nft + " saddr",
+                family.outermost(wanted.entries().stream()
+                        .filter(entry -> entry.protocol() == Wanted.Protocol.UDP && !isInPool(entry.network()))
+                        .map(Entry::network)
+                        .toList()),
+                update(served, flows.answered("udp"), "3m"));
     }
 
     private void output() {
-        // A late reply finds its flow expired, and starts a new one in the other direction.
-        rule("output", "meta mark " + REPLY + " ct mark set " + INTERCEPTED + " accept");
-        for (IpFamily family : listeners.keySet()) {
-            ruleWithSet(
-                    "output",
-                    "meta mark " + OWN + " ct direction original " + family.nft + " saddr",
-                    family.outermost(wanted.hostSources()),
-                    "ct mark set " + BORROWED);
-        }
-        rule("output", "meta mark " + OWN + " accept");
-        rule("output", "ct mark " + BORROWED + " ct direction reply meta mark set " + LOOPED + " accept");
-        rule("output", "jump choose");
+        script.rule("output", Marks.ofSocket(REPLY) + " accept");
+        script.rule("output", Marks.ofSocket(OWN) + " goto own");
+        script.rule("output", "jump names");
+        script.rule("output", "jump choose");
+        script.rule("output", Marks.is(REFUSED) + " meta l4proto tcp reject with tcp reset");
+        script.rule("output", Marks.is(REFUSED) + " reject");
+
+        script.rule("choose", Marks.is(LOOPED) + " return");
+        script.rule("choose", SYN + " goto wanted");
+        script.rule("choose", "jump known");
+        script.rule("choose", "meta l4proto udp meta mark & " + Marks.MASK + " != " + LOOPED + " goto wanted");
+        script.rule("take", "meta l4proto tcp jump remember");
+        script.rule("take", Marks.set(LOOPED));
+        // The next packet of a connection that is not remembered would leave in the clear.
+        script.rule("remember", "drop");
     }
 
     private void prerouting() {
-        rule("prerouting", "iif lo meta mark " + LOOPED + " ct mark " + INTERCEPTED + " goto deliver");
-        rule("prerouting", "iif lo accept");
-        rule("prerouting", "ct mark " + BORROWED + " ct direction reply meta mark set " + ARRIVED + " accept");
+        script.rule("looped", "iif lo " + Marks.is(LOOPED) + " goto deliver");
+        // An answer to a borrowed address finds its own socket.
+        script.rule("prerouting", Marks.is(LOOPED) + " " + Marks.set(ARRIVED) + " accept");
         for (String name : wanted.lanInterfaces()) {
             String from = "iifname \"" + name + "\" ";
-            rule("prerouting", from + "jump choose");
-            rule("prerouting", from + "meta mark " + LOOPED + " meta mark set " + ARRIVED + " goto deliver");
+            if (!surroundings.filteredBridges().contains(name)) {
+                script.rule("prerouting", from + "jump names");
+            }
+            script.rule("prerouting", from + "jump choose");
         }
+        script.rule("prerouting", Marks.is(LOOPED) + " " + Marks.set(ARRIVED) + " goto deliver");
+        script.rule("prerouting", Marks.is(REFUSED) + " " + Marks.set(ARRIVED));
         listeners.forEach((family, ports) -> {
-            rule("deliver", "meta l4proto tcp " + family.tproxy(ports.tcp()));
-            rule("deliver", "meta l4proto udp " + family.tproxy(ports.udp()));
+            script.rule("deliver", "meta l4proto tcp " + family.tproxy(ports.tcp()));
+            script.rule("deliver", "meta l4proto udp " + family.tproxy(ports.udp()));
         });
-        rule("deliver", "drop");
-    }
-
-    private void choose() {
-        rule("choose", "meta l4proto tcp ct mark " + INTERCEPTED + " ct direction original goto take");
-        // UDP has no end, so a flow is released when its entry goes.
-        rule("choose", "meta l4proto udp ct mark " + INTERCEPTED + " goto wanted");
-        // Conntrack also calls a connection new that is older than conntrack itself.
-        rule("choose", "ct state new tcp flags & (syn | ack) == syn goto wanted");
-        rule("choose", "ct state new meta l4proto udp goto wanted");
-        rule("take", "ct mark set " + INTERCEPTED + " meta mark set " + LOOPED);
+        script.rule("deliver", "drop");
     }
 
     private void wanted() {
         for (IpFamily family : listeners.keySet()) {
-            List<String> exempt = wanted.exempt().stream()
-                    .filter(address -> IpFamily.of(address.getAddress()) == family)
-                    .map(address -> AddressRange.of(address.getAddress()) + " . " + address.getPort())
-                    .distinct()
-                    .toList();
-            ruleWithSet("wanted", family.nft + " daddr . th dport", exempt, "return");
+            List<String> exempt = TableScript.endpoints(family, wanted.exempt());
+            script.rule("wanted", family.nft + " daddr . th dport", exempt, "return");
         }
         entries(true);
         // Only an entry for that very address takes traffic away from this machine's own servers.
-        rule("wanted", "fib daddr type " + NOT_REMOTE + " return");
-        for (IpFamily family : listeners.keySet()) {
-            ruleWithSet("wanted", family.nft + " daddr", family.outermost(wanted.pool()), "goto take");
+        script.rule("wanted", "fib daddr type " + NOT_REMOTE + " return");
+        String refuse = Marks.set(REFUSED) + " return";
+        if (wanted.entries().stream().anyMatch(entry -> coversPool(entry.network()))) {
+            // The address of a name has only the ports of that name, and not those of all wildcards.
+            List<AddressRange> named = wanted.entries().stream()
+                    .map(Entry::network)
+                    .filter(network -> network.isSingle() && isInPool(network))
+                    .toList();
+            listeners.keySet().forEach(family -> byDestination(family, named, refuse));
         }
         entries(false);
+        for (IpFamily family : listeners.keySet()) {
+            byDestination(family, surroundings.narrowerThan(0), "return");
+            byDestination(family, wanted.pool(), refuse);
+        }
+    }
+
+    private void byDestination(IpFamily family, List<AddressRange> networks, String action) {
+        script.rule("wanted", family.nft + " daddr", family.outermost(networks), action);
+    }
+
+    private boolean isInPool(AddressRange network) {
+        return wanted.pool().stream().anyMatch(pool -> pool.contains(network));
+    }
+
+    private boolean coversPool(AddressRange network) {
+        return wanted.pool().stream().anyMatch(network::contains);
     }
 
     private void entries(boolean single) {
@@ -136,8 +208,7 @@ final class Ruleset {
             List<AddressRange> sources = family.outermost(entry.sources());
             if (network.isSingle() == single
                     && listeners.containsKey(family)
-                    && sources.isEmpty() == entry.sources().isEmpty()
-                    && wanted.pool().stream().noneMatch(pool -> pool.contains(network))) {
+                    && sources.isEmpty() == entry.sources().isEmpty()) {
                 groups.computeIfAbsent(
                                 new Group(family, entry.protocol(), network.prefixLength(), sources),
                                 group -> new LinkedHashMap<>())
@@ -149,9 +220,12 @@ final class Ruleset {
             List<String> elements = new ArrayList<>();
             networks.forEach((network, same) -> merged(same).forEach(ports -> elements.add(network + " . " + ports)));
             String ip = group.family().nft;
-            String from = group.sources().isEmpty() ? "" : ip + " saddr " + set(group.sources()) + " ";
-            String protocol = group.protocol().name().toLowerCase(Locale.ROOT);
-            ruleWithSet("wanted", from + ip + " daddr . " + protocol + " dport", elements, "goto take");
+            List<AddressRange> direct =
+                    single ? List.of() : group.family().outermost(surroundings.narrowerThan(group.prefix()));
+            String match = (group.sources().isEmpty() ? "" : ip + " saddr " + TableScript.set(group.sources()) + " ")
+                    + (direct.isEmpty() ? "" : ip + " daddr != " + TableScript.set(direct) + " ")
+                    + ip + " daddr . " + group.protocol().name().toLowerCase(Locale.ROOT) + " dport";
+            script.rule("wanted", match, elements, "goto take");
         });
     }
 
@@ -170,32 +244,19 @@ final class Ruleset {
     }
 
     private void guards() {
-        // Other ports of a network that only RoutingPlan's last resort reaches must not lead to this machine's servers.
+        // What our routes bring here must not lead to this machine's servers, such as the other ports of a network that
+        // only
+        // RoutingPlan's last resort reaches.
+        script.rule("input", "iif != lo " + Marks.is(ARRIVED) + " goto delivered");
         for (IpFamily family : listeners.keySet()) {
-            String unrouted = family.nft + " saddr " + family.loopback + " meta mark != " + LOOPED
-                    + " ct state new fib daddr type != " + NOT_REMOTE;
-            rule("unrouted", unrouted + " meta l4proto tcp reject with tcp reset");
-            rule("unrouted", unrouted + " reject");
+            String unrouted = "iif lo %1$s saddr %2$s %1$s daddr != %2$s ".formatted(family.nft, family.loopback);
+            for (String first : List.of(SYN, "meta l4proto udp")) {
+                script.rule("input", unrouted + first + " fib daddr type != " + NOT_REMOTE + " goto delivered");
+            }
         }
+        script.rule("delivered", "socket transparent 1 accept");
+        script.rejecting("delivered");
         // If our routing rule is gone or overruled, what was meant for a service must not leave in the clear.
-        rule("postrouting", "meta mark { " + LOOPED + ", " + ARRIVED + " } oif != lo drop");
-    }
-
-    private void chain(String definition) {
-        commands.add("add chain " + TABLE + " " + definition);
-    }
-
-    private void rule(String chain, String rule) {
-        commands.add("add rule " + TABLE + " " + chain + " " + rule);
-    }
-
-    private void ruleWithSet(String chain, String match, Collection<?> elements, String action) {
-        if (!elements.isEmpty()) {
-            rule(chain, match + " " + set(elements) + " " + action);
-        }
-    }
-
-    private static String set(Collection<?> elements) {
-        return elements.stream().map(Object::toString).collect(joining(", ", "{ ", " }"));
+        script.rule("postrouting", "meta mark & " + Marks.MASK + " " + LOOPED + "-" + ARRIVED + " oif != lo drop");
     }
 }

@@ -27,17 +27,16 @@ public final class Tproxy {
     /**
      * How the last attempt to apply the rules has ended.
      *
-     * @param collisions the routes of this machine that collide with the pool
      * @param problem empty after a success
      */
-    public record Outcome(List<String> collisions, String problem) {}
+    public record Outcome(Surroundings surroundings, String problem) {}
 
     private final TransparentListeners listeners;
     private final ActorRef<RuleKeeper.Command> keeper;
     private final CompletableFuture<Done> keeperStopped = new CompletableFuture<>();
     private final CompletionStage<Done> ended;
 
-    private volatile Outcome outcome = new Outcome(List.of(), "");
+    private volatile Outcome outcome = new Outcome(Surroundings.NONE, "");
 
     private Tproxy(ActorSystem<?> system, TransparentListeners listeners, Kernel kernel) {
         this.listeners = listeners;
@@ -60,12 +59,12 @@ public final class Tproxy {
     private Kernel observed(Kernel kernel) {
         return new Kernel() {
             @Override
-            public List<String> converge(Wanted wanted) throws IOException {
+            public Surroundings converge(Wanted wanted) throws IOException {
                 try {
                     outcome = new Outcome(kernel.converge(wanted), "");
-                    return outcome.collisions();
+                    return outcome.surroundings();
                 } catch (IOException e) {
-                    outcome = new Outcome(outcome.collisions(), String.valueOf(e.getMessage()));
+                    outcome = new Outcome(outcome.surroundings(), String.valueOf(e.getMessage()));
                     throw e;
                 }
             }
@@ -78,7 +77,7 @@ public final class Tproxy {
     }
 
     /**
-     * Starts with nothing intercepted.
+     * Starts with nothing intercepted. Call {@link Preflight#check} first.
      *
      * @return fails with an {@link InterceptionUnavailableException} if this machine or process lacks something
      */
@@ -99,7 +98,6 @@ public final class Tproxy {
     }
 
     private static Tproxy open(ActorSystem<?> system, Sinks sinks) throws IOException {
-        Preflight.check();
         TransparentListeners listeners = TransparentListeners.open(system, sockets(), 0, sinks);
         try {
             return new Tproxy(system, listeners, KernelRules.open(listeners.ports()));
@@ -135,10 +133,10 @@ public final class Tproxy {
     /**
      * Replaces the wanted state. A failed change is logged and retried.
      *
-     * @return the routes of this machine that collide with the pool, once this state or a later one is in force
+     * @return completes once this state or a later one is in force
      */
-    public CompletionStage<List<String>> apply(Wanted wanted) {
-        CompletableFuture<List<String>> applied = new CompletableFuture<>();
+    public CompletionStage<Surroundings> apply(Wanted wanted) {
+        CompletableFuture<Surroundings> applied = new CompletableFuture<>();
         keeper.tell(new RuleKeeper.Apply(wanted, applied));
         if (keeperStopped.isDone()) {
             applied.completeExceptionally(new IOException("interception has stopped"));

@@ -24,6 +24,7 @@ public record TransparentSockets(IpFamily family, int tcp, int udp, int raw) {
     private static final int NONBLOCK = 0x800;
     private static final int IPPROTO_UDP = 17;
     private static final int IPV6_TRANSPARENT = 75;
+    private static final int SO_LINGER = 13;
     private static final int SO_ATTACH_FILTER = 26;
     private static final long BPF_RETURN_ZERO = 6;
 
@@ -39,7 +40,11 @@ public record TransparentSockets(IpFamily family, int tcp, int udp, int raw) {
 
     /** @param dualStack of the JVM that will listen */
     public static TransparentSockets create(IpFamily family, boolean dualStack) {
-        int tcp = socket(dualStack ? IpFamily.V6 : IpFamily.V4, LibC.SOCK_STREAM | NONBLOCK, 0, Marks.OWN);
+        int tcp = socket(dualStack ? IpFamily.V6 : IpFamily.V4, LibC.SOCK_STREAM | NONBLOCK, 0, Marks.REPLY);
+        // Accepted sockets inherit both. They hold their destination's port, which a name server may want to bind.
+        LibC.option(tcp, SOL_SOCKET, LibC.SO_REUSEADDR, 1);
+        // If this process dies, its clients get a reset, and not the orderly end of a stream.
+        LibC.option(tcp, SOL_SOCKET, SO_LINGER, 1, 0);
         if (dualStack) {
             LibC.option(tcp, LibC.IPV6, LibC.IPV6_V6ONLY, 0);
         }

@@ -28,7 +28,6 @@ final class UdpReplies implements InterceptedDatagram.Replies {
     private static final Duration IDLE = Duration.ofSeconds(5);
     private static final int HEADER = 8;
     private static final int IPPROTO_UDP = 17;
-    private static final int SO_REUSEADDR = 2;
 
     private static final class Bound {
         final int socket;
@@ -123,7 +122,7 @@ final class UdpReplies implements InterceptedDatagram.Replies {
     private int bind(InetSocketAddress address) throws IOException {
         int socket = TransparentSockets.replySocket(family);
         try {
-            LibC.option(socket, LibC.SOL_SOCKET, SO_REUSEADDR, 1);
+            LibC.option(socket, LibC.SOL_SOCKET, LibC.SO_REUSEADDR, 1);
             message.bind(socket, v6, address.getAddress(), address.getPort());
             return socket;
         } catch (LastErrorException e) {

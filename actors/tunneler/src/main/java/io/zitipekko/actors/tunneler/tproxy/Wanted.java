@@ -4,27 +4,35 @@ import io.zitipekko.transport.address.AddressRange;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * All that the kernel should intercept. Entries may overlap.
  *
- * @param pool networks that are intercepted at all ports, for TCP and UDP
+ * @param pool networks that lead nowhere else: what no entry takes there is refused
  * @param exempt controllers, routers and upstream name servers, which are never intercepted
+ * @param nameServers addresses whose queries we answer. They go before {@code exempt}
  * @param lanInterfaces the interfaces whose neighbors may use this machine as their gateway to services
  * @param hostSources addresses that this process may use as the source of its connections to servers
+ * @param ownLanFirst whether a network on a link of this machine stays within direct reach
  */
 public record Wanted(
         List<Entry> entries,
         List<AddressRange> pool,
         Set<InetSocketAddress> exempt,
+        Set<InetSocketAddress> nameServers,
         List<String> lanInterfaces,
-        List<AddressRange> hostSources) {
-    public static final Wanted NOTHING = new Wanted(List.of(), List.of(), Set.of(), List.of(), List.of());
+        List<AddressRange> hostSources,
+        boolean ownLanFirst) {
+
+    public static final Wanted NOTHING =
+            new Wanted(List.of(), List.of(), Set.of(), Set.of(), List.of(), List.of(), true);
 
     public Wanted {
         entries = List.copyOf(entries);
         pool = List.copyOf(pool);
         exempt = Set.copyOf(exempt);
+        nameServers = Set.copyOf(nameServers);
         lanInterfaces = List.copyOf(lanInterfaces);
         hostSources = List.copyOf(hostSources);
         lanInterfaces.forEach(Wanted::lanInterface);
@@ -33,6 +41,13 @@ public record Wanted(
                 throw new IllegalArgumentException("exempt address: " + address + " (expected: an IP address)");
             }
         }
+    }
+
+    /** The pool, and the entries' networks that have more than one address. */
+    List<AddressRange> networks() {
+        return Stream.concat(pool.stream(), entries.stream().map(Entry::network))
+                .filter(network -> !network.isSingle())
+                .toList();
     }
 
     /** Returns the name if it can be part of a rule. */

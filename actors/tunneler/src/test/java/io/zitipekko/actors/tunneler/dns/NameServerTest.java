@@ -191,6 +191,19 @@ class NameServerTest {
     }
 
     @Test
+    void aWildcardForASearchDomainLeavesOtherNamesAlone() {
+        NameServer server = server(ZONE).searching(() -> new SearchList(List.of("corp"), 5));
+        pool.want(WantedNames.of(List.of("db.ziti", "*.corp"), List.of("ctrl")));
+
+        for (String typed : List.of("ctrl", "db.ziti", "www.example", "wiki.corp")) {
+            assertThat(ask(server, typed + ".corp.", Type.A)).as(typed).isEqualTo("NXDOMAIN []");
+        }
+        for (String typed : List.of("wiki", "unknown.example")) {
+            assertThat(ask(server, typed + ".corp.", Type.A)).as(typed).startsWith("NOERROR [100.");
+        }
+    }
+
+    @Test
     void anExceptionFailsOnlyItsQuery() throws IOException {
         SimpleResolver client = new SimpleResolver(listening(bytes -> {
             throw new IllegalStateException("broken on purpose");

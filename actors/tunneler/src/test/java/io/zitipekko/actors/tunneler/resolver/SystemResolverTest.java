@@ -10,6 +10,7 @@ import io.zitipekko.actors.tunneler.resolver.SystemResolver.Check;
 import io.zitipekko.actors.tunneler.resolver.SystemResolver.Method;
 import io.zitipekko.actors.tunneler.resolver.SystemResolver.Settings;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +36,7 @@ class SystemResolverTest {
     private static final InetSocketAddress SERVER = new InetSocketAddress("127.0.0.153", 53);
     private static final PoolRange POOL = PoolRange.parse(PoolRange.DEFAULT);
     private static final String OURS = "nameserver 127.0.0.153 # added by ziti-pekko\n";
+    private static final WantedNames NAMES = WantedNames.of(List.of("db.ziti"), List.of("ctrl.example"));
     private static final String FILE = "etc/resolv.conf";
 
     private final List<List<InetSocketAddress>> intercepted = new ArrayList<>();
@@ -53,13 +56,58 @@ class SystemResolverTest {
         return Files.writeString(path, text, ISO_8859_1);
     }
 
+    /** On this machine, only the file makes programs ask us. */
     private SystemResolver started() {
-        Settings settings = new Settings(SERVER, POOL, List.of(Method.values()), false, Optional.of(intercepted::add));
-        SystemResolver resolver =
-                new SystemResolver(machine, settings, () -> machine.text(FILE).startsWith(OURS), () -> now);
-        resolver.keep();
-        resolver.check();
+        return started(name -> machine.text(FILE).startsWith(OURS) ? List.of(POOL.own()) : List.of());
+    }
+
+    private SystemResolver started(Function<String, List<InetAddress>> lookUp) {
+        Settings settings = new Settings(SERVER, () -> POOL, List.of(Method.values()), false, intercepted::add);
+        SystemResolver resolver = new SystemResolver(machine, settings, lookUp, () -> now);
+        resolver.maintain(NAMES, false);
         return resolver;
+    }
+
+    private boolean isIntercepting() {
+        return !intercepted.isEmpty()
+                && !intercepted.get(intercepted.size() - 1).isEmpty();
+    }
+
+    @Test
+    void interceptionComesBeforeTheFileAndFollowsTheMachinesServers() throws IOException {
+        try (SystemResolver resolver = started(name -> isIntercepting() ? List.of(POOL.own()) : List.of())) {
+            assertThat(machine.text(FILE)).isEqualTo("nameserver 192.0.2.1\n");
+            write(FILE, "search example\n");
+            resolver.maintain(NAMES, false);
+
+            assertThat(resolver.status())
+                    .isEqualTo(new SystemResolver.Status(Optional.of(Method.INTERCEPTION), Check.PASSED, List.of()));
+        }
+        assertThat(intercepted).hasToString("[[/192.0.2.1:53], [localhost/127.0.0.1:53], []]");
+    }
+
+    @Test
+    void aMethodThatBreaksTheControllersNameIsUndone() {
+        try (SystemResolver resolver =
+                started(name -> name.equals("ctrl.example") && isIntercepting() ? List.of() : List.of(POOL.own()))) {
+            assertThat(resolver.status().method()).hasValue(Method.FILE);
+            assertThat(isIntercepting()).isFalse();
+        }
+    }
+
+    @Test
+    void ifNoMethodPassesAllAreUndoneAndTriedAgainLater() {
+        try (SystemResolver resolver = started(name -> List.of())) {
+            assertThat(resolver.status().check()).isEqualTo(Check.FAILED);
+            assertThat(machine.text(FILE)).isEqualTo("nameserver 192.0.2.1\n");
+            resolver.maintain(NAMES, true);
+            assertThat(intercepted).hasSize(2);
+
+            now = now.plusSeconds(60);
+            resolver.maintain(NAMES, false);
+
+            assertThat(intercepted).hasSize(4);
+        }
     }
 
     @ParameterizedTest
@@ -93,16 +141,16 @@ class SystemResolverTest {
         try (SystemResolver resolver = started()) {
             assertThat(resolver.status())
                     .isEqualTo(new SystemResolver.Status(Optional.of(Method.FILE), Check.PASSED, List.of()));
-            assertThat(servers.get()).hasToString("[udp://192.0.2.1:53]");
+            assertThat(servers.all()).hasToString("[udp://192.0.2.1:53]");
             Files.delete(machine.resolvConf());
             Files.createSymbolicLink(machine.resolvConf(), write("run/nm/resolv.conf", "nameserver 192.0.2.9\n"));
             now = now.plusSeconds(1);
 
-            resolver.keep();
-            resolver.keep();
+            resolver.maintain(NAMES, false);
+            resolver.maintain(NAMES, false);
 
             assertThat(machine.text(FILE)).isEqualTo(OURS + "nameserver 192.0.2.9\n");
-            assertThat(servers.get()).hasToString("[udp://192.0.2.9:53]");
+            assertThat(servers.all()).hasToString("[udp://192.0.2.9:53]");
         }
         assertThat(machine.resolvConf()).isSymbolicLink().hasContent("nameserver 192.0.2.9\n");
     }
@@ -128,7 +176,6 @@ class SystemResolverTest {
                 "00: 00000003 00000000 00000000 0001 03 77 /run/systemd/resolve/io.systemd.Resolve\n");
 
         try (SystemResolver resolver = started()) {
-            assertThat(resolver.status().method()).hasValue(Method.INTERCEPTION);
             assertThat(resolver.status().check()).isEqualTo(Check.FAILED);
             assertThat(resolver.status().advice())
                     .contains("cannot use systemd-resolved: it does not run in this network namespace")
@@ -151,18 +198,49 @@ class SystemResolverTest {
 
     @Test
     void whatHidesNamesIsReported() throws IOException {
-        WantedNames names = WantedNames.of(List.of("nas.local", "db.ziti"), List.of());
         write("etc/nsswitch.conf", "hosts: files mdns4_minimal [NOTFOUND=return] dns\n");
         write("etc/hosts", "127.0.0.1 localhost DB.ziti # nas.local\n");
 
-        assertThat(NameCheck.obstacles(machine, names))
-                .satisfiesExactly(line -> assertThat(line).contains("mDNS", "nas.local"), line -> assertThat(line)
-                        .contains("/etc/hosts", "db.ziti"));
+        assertThat(NameCheck.obstacleTo(machine, "nas.local").orElseThrow()).contains("mDNS");
+        assertThat(NameCheck.obstacleTo(machine, "db.ziti").orElseThrow()).contains("/etc/hosts");
+        assertThat(NameCheck.obstacleTo(machine, "web.ziti")).isEmpty();
         write("etc/nsswitch.conf", "hosts: files # dns\n");
-        assertThat(NameCheck.obstacles(machine, WantedNames.NONE))
-                .singleElement()
-                .asString()
-                .contains("add 'dns'");
+        try (SystemResolver resolver = started(name -> List.of())) {
+            assertThat(resolver.status().advice()).singleElement().asString().contains("add 'dns'");
+        }
+    }
+
+    @Test
+    void aNameGoesToTheLinkWithItsLongestDomain() {
+        ResolvedServers servers = ResolvedServers.parse(
+                """
+                Global
+                           Protocols: +LLMNR -DNSOverTLS DNSSEC=no/unsupported
+                    resolv.conf mode: stub
+                Fallback DNS Servers 192.0.2.53#dns.example
+
+                Link 2 (eth0)
+                         Protocols: +DefaultRoute +LLMNR
+                Current DNS Server: 192.0.2.1
+                       DNS Servers: 192.0.2.1
+
+                Link 3 (vpn0)
+                  Protocols: -DefaultRoute +LLMNR
+                DNS Servers: 10.8.0.1:5353
+                             fd08::1
+                 DNS Domain: other.test
+                             ~corp.test
+
+                Link 4 (ziti-dns)
+                DNS Servers: 100.64.0.1
+                 DNS Domain: ~git.corp.test
+                """);
+
+        assertThat(servers.of("pages.git.corp.test")).hasToString("[udp://10.8.0.1:5353, udp://[fd08::1]:53]");
+        assertThat(servers.of("example.org")).hasToString("[udp://192.0.2.1:53]");
+        assertThat(servers.needsFallback()).isFalse();
+        assertThat(new ResolvedServers(servers.links().subList(1, 2), servers.fallback()).of("example.org"))
+                .hasToString("[udp://192.0.2.53:53]");
     }
 
     @Test

@@ -16,15 +16,59 @@ final class RoutingPlanTest {
                 List.of(),
                 List.of(),
                 Set.of(new InetSocketAddress("10.0.0.2", 1280)),
+                Set.of(),
                 List.of(),
                 Stream.of("10.0.0.1", "10.0.0.2", "10.0.0.3")
                         .map(AddressRange::parse)
-                        .toList());
+                        .toList(),
+                true);
 
-        assertThat(RoutingPlan.of(IpFamily.V4, wanted, "default via 10.0.0.1 dev eth0\n"))
+        assertThat(RoutingPlan.of(IpFamily.V4, wanted, "default via 10.0.0.1 dev eth0\n", 100))
                 .filteredOn(line -> line.contains("10.0.0.") && !line.contains(" src "))
                 .singleElement()
                 .asString()
                 .contains("10.0.0.3");
+    }
+
+    @Test
+    void ourRulesComeBeforeThoseOfOthersAndGoBackAfterwards() {
+        String ours = "0:\tfrom all lookup local\n97:\tfrom all fwmark 0x7a/0x7f lookup 31280 proto kernel\n";
+
+        assertThat(RoutingPlan.priority(ours + "98:\tfrom all lookup main suppress_prefixlength 0\n"))
+                .isEqualTo(97);
+        assertThat(RoutingPlan.priority(ours + "32766:\tfrom all lookup main\n"))
+                .isEqualTo(100);
+    }
+
+    @Test
+    void onlyRoutesToOtherHostsCollideWithThePool() {
+        String routes =
+                """
+                0.0.0.0/1 dev tun0 scope link
+                100.101.1.2 dev tailscale0 table 52
+                100.0.0.0/8 via 192.0.2.1 dev eth0
+                blackhole 100.64.0.0/10
+                local 100.64.0.0/10 dev lo table 31282 proto kernel scope host src 127.0.0.1
+                local 100.64.0.1 dev ziti-dns table local proto kernel
+                """;
+
+        assertThat(MachineRoutes.collisions(AddressRange.parse("100.64.0.0/10"), routes))
+                .containsExactly("100.101.1.2 dev tailscale0 table 52", "100.0.0.0/8 via 192.0.2.1 dev eth0");
+    }
+
+    @Test
+    void ownNetworksAreThoseOnALinkThatIsUp() {
+        String routes =
+                """
+                0.0.0.0/1 dev tun0
+                172.17.0.0/16 dev docker0 proto kernel src 172.17.0.1 linkdown
+                192.0.2.0/24 dev eth0 proto kernel src 192.0.2.10
+                fe80::/64 dev eth0 metric 256
+                2001:db8::/48 via fe80::1 dev eth0 metric 100
+                100:\tfrom all lookup 31281
+                """;
+
+        assertThat(MachineRoutes.onLink(routes))
+                .containsExactly(new Surroundings.OwnNetwork(AddressRange.parse("192.0.2.0/24"), "eth0"));
     }
 }

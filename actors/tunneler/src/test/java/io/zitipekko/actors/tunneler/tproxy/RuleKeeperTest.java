@@ -27,23 +27,23 @@ final class RuleKeeperTest implements Kernel {
     }
 
     @Override
-    public List<String> converge(Wanted wanted) throws IOException {
+    public Surroundings converge(Wanted wanted) throws IOException {
         seen.add(wanted);
         if (refusing) {
             throw new IOException("nft failed");
         }
-        return List.of();
+        return Surroundings.NONE;
     }
 
     @Override
     public void close() {}
 
     private static Wanted state(int number) {
-        return new Wanted(List.of(), List.of(), Set.of(), List.of("eth" + number), List.of());
+        return new Wanted(List.of(), List.of(), Set.of(), Set.of(), List.of("eth" + number), List.of(), true);
     }
 
-    private CompletableFuture<List<String>> apply(int number) {
-        CompletableFuture<List<String>> applied = new CompletableFuture<>();
+    private CompletableFuture<Surroundings> apply(int number) {
+        CompletableFuture<Surroundings> applied = new CompletableFuture<>();
         keeper.tell(new RuleKeeper.Apply(state(number), applied));
         return applied;
     }

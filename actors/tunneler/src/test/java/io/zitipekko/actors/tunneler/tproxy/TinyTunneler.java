@@ -78,7 +78,7 @@ public final class TinyTunneler {
             Wanted wanted = parse(line);
             long start = System.nanoTime();
             Object result = tproxy.apply(wanted)
-                    .handle((collisions, failure) -> failure == null ? collisions : failure)
+                    .handle((found, failure) -> failure == null ? found.ownNetworks() : failure)
                     .toCompletableFuture()
                     .join();
             System.out.println("applied " + result + " in " + (System.nanoTime() - start) / 1_000_000 + " ms");
@@ -97,7 +97,11 @@ public final class TinyTunneler {
         for (String part : line.split("; ", -1)) {
             String[] words = part.split(" ", -1);
             switch (words[0]) {
-                case "pool" -> pool.add(AddressRange.parse(words[1]));
+                case "pool" -> {
+                    pool.add(AddressRange.parse(words[1]));
+                    Stream.of(Protocol.values())
+                            .forEach(protocol -> entries.add(new Entry(pool.get(0), protocol, 0, 65_535, List.of())));
+                }
                 case "lan" -> lan.add(words[1]);
                 case "exempt" -> exempt.add(new InetSocketAddress(words[1], Integer.parseInt(words[2])));
                 case "from" -> {
@@ -113,7 +117,7 @@ public final class TinyTunneler {
                             Stream.of(words).skip(4).map(AddressRange::parse).toList()));
             }
         }
-        return new Wanted(entries, pool, exempt, lan, sources);
+        return new Wanted(entries, pool, exempt, Set.of(), lan, sources, false);
     }
 
     public Sinks sinks() {

@@ -99,12 +99,12 @@ final class TproxyIT {
 
     @Test
     void localServersAnswerClientsInInterceptedNetworksButNotForUnroutedOnes() {
-        want("TCP 10.1.0.0/24 1 65535; TCP 10.9.0.0/24 80 80; TCP fd09::/64 80 80");
+        want("TCP 10.1.0.0/24 1 65535; UDP 10.1.0.0/24 1 65535; TCP 10.9.0.0/24 80 80; TCP fd09::/64 80 80");
 
         try (Running local = iperfServer(laptop, "-p 5300")) {
             assertThat(laptop.attempt(CURL + "10.9.0.1:5300").exitCode()).isEqualTo(COULD_NOT_CONNECT);
             assertThat(laptop.attempt(CURL + "[fd09::1]:5300").exitCode()).isEqualTo(COULD_NOT_CONNECT);
-            server.run("iperf3 -c 10.1.0.1 -p 5300 -n 1M");
+            server.run("iperf3 -c 10.1.0.1 -p 5300 -u -R -k 20 -l 1000");
             assertThat(local.awaitLine("Accepted")).contains("10.1.0.2");
         }
     }
@@ -158,16 +158,10 @@ final class TproxyIT {
     }
 
     @Test
-    void aPoolThatCollidesWithARouteIsReported() {
-        assertThat(want("pool 100.64.0.0/10")).startsWith("applied []");
-        assertThat(want("pool 10.2.0.0/16")).contains("10.2.0.0/24 dev lan").doesNotContain("wan");
-    }
-
-    @Test
     void flushedRulesComeBack() {
         want("pool 100.64.0.0/10");
 
-        laptop.run("nft flush ruleset; ip rule del fwmark 0x7a");
+        laptop.run("nft flush ruleset; ip rule del fwmark 0x7a/0x7f");
 
         tunneler.awaitLine("restoring");
         // Only to wait for the end of the repair.

@@ -1,0 +1,276 @@
+package io.zitipekko.actors.tunneler.intercept;
+
+import io.zitipekko.actors.tunneler.config.Intercept;
+import io.zitipekko.actors.tunneler.dial.DialTable;
+import io.zitipekko.actors.tunneler.dial.DialedService;
+import io.zitipekko.actors.tunneler.dns.AddressPool;
+import io.zitipekko.actors.tunneler.dns.PoolRange;
+import io.zitipekko.actors.tunneler.dns.WantedNames;
+import io.zitipekko.actors.tunneler.intercept.InterceptionStatus.Findings;
+import io.zitipekko.actors.tunneler.resolver.SystemResolver;
+import io.zitipekko.actors.tunneler.tproxy.MachineRoutes;
+import io.zitipekko.actors.tunneler.tproxy.Surroundings;
+import io.zitipekko.actors.tunneler.tproxy.Tproxy;
+import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches the machine for as long as we intercept: it maintains the system's resolver, moves the pool out of the way of other
+ * routes, and runs the {@link SelfTest}. No event tells of a change of a firewall, so the test also runs every few seconds. It is
+ * no actor because all its work blocks, on a thread of its own. Thread-safe.
+ */
+final class MachineWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(MachineWatch.class);
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    /** The tests take about a hundredth of the time. */
+    private static final int PAUSE_FACTOR = 100;
+
+    private static final int MAX_WARNINGS = 16;
+
+    /** What is in force. */
+    record Applied(DialTable table, WantedNames names, Set<InetSocketAddress> exempt) {}
+
+    /**
+     * @param latest the services, of which the rules may not know yet
+     * @param followPool returns when the rules match the pool
+     */
+    record Parts(
+            InterceptionSettings settings,
+            AddressPool pool,
+            SystemResolver resolver,
+            Supplier<DialTable> latest,
+            Runnable followPool,
+            Tproxy tproxy,
+            PathProbes probes) {}
+
+    private final Parts parts;
+    private final Semaphore wakeUp = new Semaphore(0);
+    private final LogOnce failures = new LogOnce();
+    /** The services that somebody waits for. They go first. */
+    private final Set<String> askedFor = ConcurrentHashMap.newKeySet();
+
+    private volatile Applied applied = new Applied(DialTable.EMPTY, WantedNames.NONE, Set.of());
+    private volatile Findings findings = Findings.NONE;
+    private volatile Map<PoolRange, List<String>> collisions = Map.of();
+    private volatile boolean stopped;
+    /** For the test that has not begun yet. Guarded by this. */
+    private CompletableFuture<Findings> requested = new CompletableFuture<>();
+
+    private boolean isRequested;
+
+    // Only the thread uses these.
+    private boolean hasNames;
+    private DialTable tested = DialTable.EMPTY;
+    private long nextTest = System.nanoTime();
+
+    MachineWatch(Parts parts) {
+        this.parts = parts;
+    }
+
+    void start() {
+        Thread thread = new Thread(this::run, "ziti.machine-watch");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    void follow(Applied now) {
+        applied = now;
+        wakeUp.release();
+    }
+
+    Findings findings() {
+        return findings;
+    }
+
+    /** The routes of this machine that share addresses with a pool. */
+    List<String> collidingRoutes() {
+        return collisions.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Runs a test that begins after this call. Requests share it. */
+    synchronized CompletionStage<Findings> test(String firstService) {
+        if (applied.table().named(firstService).isPresent()) {
+            askedFor.add(firstService);
+        }
+        isRequested = true;
+        wakeUp.release();
+        return stopped ? CompletableFuture.completedStage(findings) : requested.minimalCompletionStage();
+    }
+
+    synchronized void stop() {
+        stopped = true;
+        parts.probes().stop();
+        requested.complete(findings);
+        wakeUp.release();
+    }
+
+    private void run() {
+        while (!stopped) {
+            CompletableFuture<Findings> waiting;
+            boolean now;
+            synchronized (this) {
+                now = isRequested;
+                waiting = now ? requested : new CompletableFuture<>();
+                requested = now ? new CompletableFuture<>() : requested;
+                isRequested = false;
+            }
+            try {
+                review(now);
+                failures.clear();
+            } catch (IOException | RuntimeException e) {
+                String problem = "the tunneler cannot test itself: " + Explanation.of(e);
+                findings = new Findings(Map.of(), List.of(problem), List.of());
+                failures.log(LOG::warn, problem);
+            }
+            waiting.complete(findings);
+            try {
+                boolean unused = wakeUp.tryAcquire(TICK.toMillis(), TimeUnit.MILLISECONDS);
+                wakeUp.drainPermits();
+            } catch (InterruptedException e) {
+                return;
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each change makes a new table.
+    private void review(boolean requested) throws IOException {
+        long start = System.nanoTime();
+        Applied current = applied;
+        boolean due = requested || start - nextTest >= 0;
+        // The pool stays when the last name goes.
+        hasNames |= !current.names().isEmpty();
+        if (hasNames && (due || current.table() != tested)) {
+            findCollisions();
+        }
+        boolean changed = hasNames && parts.resolver().maintain(current.names(), requested);
+        if (due || changed || current.table() != tested) {
+            tested = current.table();
+            test(current);
+            long pause = PAUSE_FACTOR * (System.nanoTime() - start);
+            nextTest = System.nanoTime() + Math.max(SHORTEST_PAUSE.toNanos(), Math.min(LONGEST_PAUSE.toNanos(), pause));
+        }
+    }
+
+    /** Moves the pool if it can. */
+    private void findCollisions() throws IOException {
+        Map<PoolRange, List<String>> found = new LinkedHashMap<>();
+        for (PoolRange range : parts.pool().ranges()) {
+            if (range.isIpv4() || parts.tproxy().hasIpv6()) {
+                found.put(range, MachineRoutes.collisions(range.network()));
+            }
+        }
+        found.values().removeIf(List::isEmpty);
+        PoolRange present = parts.pool().ipv4();
+        PoolRange free = found.containsKey(present) ? freePool(parts.settings(), present) : present;
+        if (!free.equals(present)) {
+            found.remove(present);
+            parts.pool().moveTo(free);
+            parts.followPool().run();
+        }
+        collisions = found;
+    }
+
+    /** The present pool, unless a route leads into it and another is free. */
+    static PoolRange freePool(InterceptionSettings settings, PoolRange present) throws IOException {
+        List<String> routes = settings.pools().size() > 1 ? MachineRoutes.collisions(present.network()) : List.of();
+        for (PoolRange other : routes.isEmpty() ? List.<PoolRange>of() : settings.pools()) {
+            if (!other.equals(present)
+                    && MachineRoutes.collisions(other.network()).isEmpty()) {
+                LOG.info(
+                        "names get their addresses from {}, because {} has the route '{}'",
+                        other,
+                        present,
+                        routes.get(0));
+                return other;
+            }
+        }
+        return present;
+    }
+
+    private void test(Applied current) throws IOException {
+        Set<String> first = Set.copyOf(askedFor);
+        askedFor.removeAll(first);
+        Surroundings surroundings = parts.tproxy().outcome().surroundings();
+        List<DialedService> services = current.table().services().stream()
+                .filter(service -> service.intercept().isPresent())
+                .sorted(Comparator.comparing(service -> !first.contains(service.name())))
+                .limit(SelfTest.MAX_SERVICES)
+                .toList();
+        Map<String, String> verdicts = new HashMap<>(SelfTest.of(services, parts, current.exempt()));
+        // A service that has changed meanwhile gets its verdict from the next test.
+        verdicts.entrySet()
+                .removeIf(verdict -> !verdict.getValue().isEmpty()
+                        && !interceptOf(current.table(), verdict.getKey())
+                                .equals(interceptOf(parts.latest().get(), verdict.getKey())));
+        // With --systemResolver none, the system may ask us for the services' names only.
+        boolean anyFails = verdicts.values().stream().anyMatch(problem -> !problem.isEmpty());
+        List<String> general = Stream.of(
+                        collisions.entrySet().stream()
+                                .map(pool -> "the address pool " + pool.getKey() + " collides with the route '"
+                                        + pool.getValue().get(0) + "': choose another range with dnsSvcIpRange"),
+                        anyFails || verdicts.isEmpty()
+                                ? parts.resolver().status().advice().stream()
+                                : Stream.<String>empty(),
+                        surroundings.filteredBridges().stream().map(MachineWatch::bridgeAdvice))
+                .flatMap(lines -> lines)
+                .toList();
+        List<String> direct = surroundings.ownNetworks().stream()
+                .map(own -> own.network() + " is this machine's own network on " + own.link()
+                        + ", so programs reach it directly and not through a service. 'ownLan intercept' changes that")
+                .toList();
+        if (!stopped) {
+            publish(new Findings(verdicts, general, direct));
+        }
+    }
+
+    private static Optional<Intercept> interceptOf(DialTable table, String service) {
+        return table.named(service).flatMap(DialedService::intercept);
+    }
+
+    private static String bridgeAdvice(String bridge) {
+        return "clients on " + bridge
+                + " cannot reach services, because br_netfilter handles that bridge: set the sysctls"
+                + " net.bridge.bridge-nf-call-iptables and bridge-nf-call-ip6tables to 0, or run a tunneler in the container";
+    }
+
+    private void publish(Findings next) {
+        List<String> known = warnings(findings);
+        warnings(next).stream().filter(line -> !known.contains(line)).forEach(LOG::warn);
+        if (findings.hasProblem() && !next.hasProblem()) {
+            LOG.info("the self-test passes again");
+        }
+        findings = next;
+    }
+
+    private static List<String> warnings(Findings findings) {
+        return Stream.of(findings.problems(), new TreeSet<>(findings.services().values()), findings.notices())
+                .flatMap(Collection::stream)
+                .filter(line -> !line.isEmpty())
+                .distinct()
+                .limit(MAX_WARNINGS)
+                .toList();
+    }
+}

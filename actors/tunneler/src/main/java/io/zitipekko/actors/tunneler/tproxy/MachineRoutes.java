@@ -1,0 +1,66 @@
+package io.zitipekko.actors.tunneler.tproxy;
+
+import io.zitipekko.actors.tunneler.tproxy.Surroundings.OwnNetwork;
+import io.zitipekko.transport.address.AddressRange;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the routes of other programs, as {@code ip route show} prints them. */
+public final class MachineRoutes {
+    private static final Pattern DESTINATION = Pattern.compile("^(?:[a-z]+ )?([0-9a-f]*[.:][0-9a-f.:/]*) ");
+    private static final Pattern LINK = Pattern.compile(" dev (\\S+)");
+    /** VPNs replace the default route by a few very wide ones. */
+    private static final int WIDEST = 8;
+
+    private MachineRoutes() {}
+
+    /** The routes and addresses of this machine that share addresses with a pool. Blocks. */
+    public static List<String> collisions(AddressRange pool) throws IOException {
+        String show = "route show table all root %1$s\nroute show table all match %1$s\n".formatted(pool);
+        return collisions(pool, Program.ip().run(show, IpFamily.of(pool).ipOption, "-oneline", "-batch", "-"));
+    }
+
+    static List<String> collisions(AddressRange pool, String routes) {
+        return routes.lines()
+                .filter(line -> !RoutingPlan.isOurs(line))
+                // The interface that we make for systemd-resolved has the pool's first address.
+                .filter(line -> !line.contains(" dev ziti-dns "))
+                // These lead to no host.
+                .filter(line -> !line.matches("(blackhole|unreachable|prohibit|throw) .*"))
+                .filter(line -> destination(line)
+                        .filter(routed -> pool.contains(routed) || routed.contains(pool))
+                        .isPresent())
+                .map(String::strip)
+                .distinct()
+                .toList();
+    }
+
+    /** Input for {@code ip -batch} whose output {@link #onLink} reads. */
+    static String showOnLink(IpFamily family) {
+        return family == IpFamily.V4 ? "route show scope link\n" : "route show proto kernel\nroute show proto ra\n";
+    }
+
+    /** The networks that need no gateway. Skips the lines of other commands. */
+    static List<OwnNetwork> onLink(String routes) {
+        return routes.lines()
+                .filter(line -> !line.matches("(?s)(local |\\d+:\\s).*|.* (via|linkdown)\\b.*|.* dev (lo|ziti-dns) .*"))
+                .flatMap(line -> {
+                    Matcher link = LINK.matcher(line);
+                    return destination(line)
+                            .filter(network -> !network.address().isLinkLocalAddress() && link.find())
+                            .map(network -> new OwnNetwork(network, link.group(1)))
+                            .stream();
+                })
+                .toList();
+    }
+
+    private static Optional<AddressRange> destination(String route) {
+        Matcher destination = DESTINATION.matcher(route);
+        return destination.find()
+                ? AddressRange.tryParse(destination.group(1)).filter(range -> range.prefixLength() >= WIDEST)
+                : Optional.empty();
+    }
+}
