@@ -126,6 +126,7 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
                             default -> "not checked yet";
                         }
                         + (method.isEmpty() ? "" : " (" + method + ")"));
+        texts(interception.path("notices")).limit(limit).forEach(notice -> line("direct", notice));
     }
 
     /** One row for each service of each identity. */

@@ -234,11 +234,18 @@ final class LocalRequests {
         if (!tunnel.status().intercepts()) {
             return steps.ok("machine", "programs must use the proxy, whose address 'status' shows");
         }
-        MachineProblems found = Foreground.await(tunnel.status().machine());
+        MachineProblems found = Foreground.await(tunnel.status().machine(service.name()));
         List<String> problems = Stream.concat(
                         Stream.ofNullable(found.byService().get(service.name())), found.general().stream())
+                .distinct()
                 .toList();
         problems.forEach(problem -> steps.failed("machine", problem, "The cause is on this machine."));
-        return problems.isEmpty() ? steps.ok("machine", "no problem with its resolver or rules") : steps;
+        found.notices().forEach(notice -> steps.ok("machine", notice));
+        if (!problems.isEmpty()) {
+            return steps;
+        }
+        return found.passed().contains(service.name())
+                ? steps.ok("machine", "a lookup and a connection get to the tunneler")
+                : steps.unchecked("this machine's resolver and firewall");
     }
 }

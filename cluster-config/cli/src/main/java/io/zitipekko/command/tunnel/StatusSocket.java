@@ -8,13 +8,10 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.intercept.Interception;
-import io.zitipekko.actors.tunneler.intercept.InterceptionStatus;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.agent.ProcessSocket;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -56,19 +53,14 @@ final class StatusSocket {
         return interception != null;
     }
 
-    /** What keeps this machine's programs from the tunneler now. */
-    CompletionStage<MachineProblems> machine() {
+    /**
+     * What keeps this machine's programs from the tunneler now.
+     *
+     * @param service the one that matters most, or an empty string
+     */
+    CompletionStage<MachineProblems> machine(String service) {
         Interception running = interception;
-        return CompletableFuture.completedStage(running == null ? MachineProblems.NONE : problems(running.status()));
-    }
-
-    private static MachineProblems problems(InterceptionStatus status) {
-        List<String> general = new ArrayList<>(status.resolver().advice());
-        status.collisions().forEach(route -> general.add("the pool collides with " + route));
-        if (!status.problem().isEmpty()) {
-            general.add(status.problem());
-        }
-        return new MachineProblems(Map.of(), general);
+        return running == null ? CompletableFuture.completedStage(MachineProblems.NONE) : running.selfTest(service);
     }
 
     /** Blocks for some seconds if the network does not respond. */
@@ -77,7 +69,7 @@ final class StatusSocket {
                 .registerModule(new SimpleModule()
                         .addSerializer(Instant.class, ToStringSerializer.instance)
                         .addSerializer(Optional.class, new StdDelegatingSerializer(new AsText())));
-        ObjectNode json = mapper.valueToTree(Foreground.await(engine.checked(machine())));
+        ObjectNode json = mapper.valueToTree(Foreground.await(engine.checked(machine(""))));
         json.put("pid", ProcessHandle.current().pid());
         frontEnds.forEach((key, state) -> json.set(key, mapper.valueToTree(state.get())));
         return json;

@@ -1,5 +1,6 @@
 package io.zitipekko.command.up;
 
+import io.zitipekko.actors.tunneler.tproxy.Tproxy;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
@@ -42,6 +43,7 @@ public final class DownCommand implements Callable<Integer> {
         } else {
             System.out.println(home.stop() ? "Disconnected." : "'up' was not running.");
         }
+        Tproxy.removeLeftovers();
         if (forget) {
             home.delete();
             System.out.println("The keys in " + home.folder()

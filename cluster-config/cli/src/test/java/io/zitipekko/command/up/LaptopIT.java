@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -186,6 +187,32 @@ final class LaptopIT {
         until(user, "status", 1, "wiki +alice .* 'db' hides it: both use tcp:db.ziti:7000");
         until(user, "explain wiki", 1, "FAILED +address +'db' hides it");
         admin("unexpose wiki");
+    }
+
+    @Test
+    @Order(3)
+    void whatThisMachinePutsInTheWayIsNamed() {
+        Map<String, List<String>> faults = Map.of(
+                "traffic to 100.64.0.0/10 does not reach the tunneler: a firewall",
+                List.of(
+                        "nft 'table ip own { chain out { type filter hook output priority 0; ip daddr 100.64.0.0/10 reject; }; }'",
+                        "nft delete table ip own"),
+                "/etc/hosts hides the service at db.ziti",
+                List.of("echo '10.0.0.9 db.ziti' >/run/hosts; mount --bind /run/hosts /etc/hosts", "umount /etc/hosts"),
+                "add 'dns' to the line 'hosts:'",
+                List.of(
+                        "echo 'hosts: files' >/run/nsswitch; mount --bind /run/nsswitch /etc/nsswitch.conf",
+                        "umount /etc/nsswitch.conf"));
+        faults.forEach((cause, commands) -> {
+            laptop.run(commands.get(0));
+            try {
+                until(user, "tunnel status", 1, "db +alice .*" + cause);
+                until(user, "explain db", 1, "FAILED +machine .*" + cause);
+            } finally {
+                laptop.run(commands.get(1));
+            }
+        });
+        until(user, "explain db", 0, "ok +machine +a lookup and a connection");
     }
 
     @Test

@@ -11,9 +11,9 @@ import io.zitipekko.actors.tunneler.dns.PoolRange;
 import io.zitipekko.actors.tunneler.dns.RealAddresses;
 import io.zitipekko.actors.tunneler.dns.Upstreams;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
-import io.zitipekko.actors.tunneler.intercept.InterceptionStatus.Findings;
 import io.zitipekko.actors.tunneler.resolver.MachineNameServers;
 import io.zitipekko.actors.tunneler.resolver.SystemResolver;
+import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
 import io.zitipekko.actors.tunneler.tproxy.Preflight;
 import io.zitipekko.actors.tunneler.tproxy.Tproxy;
@@ -40,6 +40,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -60,6 +61,9 @@ import org.slf4j.LoggerFactory;
 public final class Interception {
     private static final Logger LOG = LoggerFactory.getLogger(Interception.class);
     private static final Duration LONGEST_STEP = Duration.ofSeconds(3);
+    private static final Duration LONGEST_TEST = Duration.ofSeconds(25);
+    private static final MachineProblems SLOW_TEST = new MachineProblems(
+            Map.of(), List.of("this machine's name lookups time out: check its name servers and its firewall"));
 
     private final InterceptionSettings settings;
     private final AddressPool pool;
@@ -157,16 +161,21 @@ public final class Interception {
 
     /** Completes when the engine's present services are intercepted, and tested. */
     public CompletionStage<Done> ready() {
-        return selfTest("").thenApply(findings -> Done.done());
+        return confirm().thenCompose(done -> watch.test("")).thenApply(findings -> Done.done());
     }
 
     /**
-     * Tests the way of this machine's programs now. The {@link #status} then has the result too.
+     * Tests the way of this machine's programs now. Never fails.
      *
      * @param service is tested even if there are too many for all; empty for none
      */
-    public CompletionStage<Findings> selfTest(String service) {
-        return confirm().thenCompose(done -> watch.test(service));
+    public CompletionStage<MachineProblems> selfTest(String service) {
+        // The test reports rules that the kernel has refused.
+        return confirm()
+                .handle((done, failure) -> watch.test(service))
+                .thenCompose(Function.identity())
+                .toCompletableFuture()
+                .completeOnTimeout(SLOW_TEST, LONGEST_TEST.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Completes when all is undone: after {@link #close}, or after a failure, which is logged. */
@@ -186,7 +195,7 @@ public final class Interception {
                 addresses,
                 resolver.status(),
                 watch.collidingRoutes(),
-                watch.findings(),
+                watch.findings().notices(),
                 tproxy.outcome().problem(),
                 new InterceptionStatus.Counters(
                         pool.size(),

@@ -12,6 +12,7 @@ import java.util.Map;
  * @param addresses the addresses of each service's name. Names under wildcards are not listed
  * @param resolver its check is pending for as long as no service has a name
  * @param collisions the routes of this machine that share addresses with a pool
+ * @param notices those of the last self-test
  * @param problem why the rules are out of date; empty if they are not
  */
 public record InterceptionStatus(
@@ -20,24 +21,9 @@ public record InterceptionStatus(
         Map<String, List<String>> addresses,
         SystemResolver.Status resolver,
         List<String> collisions,
-        Findings findings,
+        List<String> notices,
         String problem,
         Counters counters) {
-    /**
-     * What the last self-test has found.
-     *
-     * @param services each tested service's problem; an empty string if programs reach the tunneler. The others are unchecked
-     * @param problems those of the machine, each with its remedy
-     * @param notices what the user may not expect, although nothing fails
-     */
-    public record Findings(Map<String, String> services, List<String> problems, List<String> notices) {
-        static final Findings NONE = new Findings(Map.of(), List.of(), List.of());
-
-        public boolean hasProblem() {
-            return !problems.isEmpty() || services.values().stream().anyMatch(problem -> !problem.isEmpty());
-        }
-    }
-
     /**
      * @param names those that have an address
      * @param refusedNames how often a name got no address because of a limit

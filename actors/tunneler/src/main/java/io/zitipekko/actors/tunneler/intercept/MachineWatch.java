@@ -6,8 +6,8 @@ import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.dns.AddressPool;
 import io.zitipekko.actors.tunneler.dns.PoolRange;
 import io.zitipekko.actors.tunneler.dns.WantedNames;
-import io.zitipekko.actors.tunneler.intercept.InterceptionStatus.Findings;
 import io.zitipekko.actors.tunneler.resolver.SystemResolver;
+import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.actors.tunneler.tproxy.MachineRoutes;
 import io.zitipekko.actors.tunneler.tproxy.Surroundings;
 import io.zitipekko.actors.tunneler.tproxy.Tproxy;
@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,11 +74,11 @@ final class MachineWatch {
     private final Set<String> askedFor = ConcurrentHashMap.newKeySet();
 
     private volatile Applied applied = new Applied(DialTable.EMPTY, WantedNames.NONE, Set.of());
-    private volatile Findings findings = Findings.NONE;
+    private volatile MachineProblems findings = MachineProblems.NONE;
     private volatile Map<PoolRange, List<String>> collisions = Map.of();
     private volatile boolean stopped;
     /** For the test that has not begun yet. Guarded by this. */
-    private CompletableFuture<Findings> requested = new CompletableFuture<>();
+    private CompletableFuture<MachineProblems> requested = new CompletableFuture<>();
 
     private boolean isRequested;
 
@@ -101,7 +102,7 @@ final class MachineWatch {
         wakeUp.release();
     }
 
-    Findings findings() {
+    MachineProblems findings() {
         return findings;
     }
 
@@ -111,7 +112,7 @@ final class MachineWatch {
     }
 
     /** Runs a test that begins after this call. Requests share it. */
-    synchronized CompletionStage<Findings> test(String firstService) {
+    synchronized CompletionStage<MachineProblems> test(String firstService) {
         if (applied.table().named(firstService).isPresent()) {
             askedFor.add(firstService);
         }
@@ -129,7 +130,7 @@ final class MachineWatch {
 
     private void run() {
         while (!stopped) {
-            CompletableFuture<Findings> waiting;
+            CompletableFuture<MachineProblems> waiting;
             boolean now;
             synchronized (this) {
                 now = isRequested;
@@ -142,7 +143,7 @@ final class MachineWatch {
                 failures.clear();
             } catch (IOException | RuntimeException e) {
                 String problem = "the tunneler cannot test itself: " + Explanation.of(e);
-                findings = new Findings(Map.of(), List.of(problem), List.of());
+                findings = new MachineProblems(Map.of(), List.of(problem));
                 failures.log(LOG::warn, problem);
             }
             waiting.complete(findings);
@@ -225,15 +226,17 @@ final class MachineWatch {
                 .removeIf(verdict -> !verdict.getValue().isEmpty()
                         && !interceptOf(current.table(), verdict.getKey())
                                 .equals(interceptOf(parts.latest().get(), verdict.getKey())));
+        Set<String> passed = new HashSet<>(verdicts.keySet());
+        verdicts.values().removeIf(String::isEmpty);
+        passed.removeAll(verdicts.keySet());
         // With --systemResolver none, the system may ask us for the services' names only.
-        boolean anyFails = verdicts.values().stream().anyMatch(problem -> !problem.isEmpty());
+        boolean needsAdvice = !verdicts.isEmpty() || passed.isEmpty();
         List<String> general = Stream.of(
+                        Stream.of(parts.tproxy().outcome().problem()).filter(problem -> !problem.isEmpty()),
                         collisions.entrySet().stream()
                                 .map(pool -> "the address pool " + pool.getKey() + " collides with the route '"
                                         + pool.getValue().get(0) + "': choose another range with dnsSvcIpRange"),
-                        anyFails || verdicts.isEmpty()
-                                ? parts.resolver().status().advice().stream()
-                                : Stream.<String>empty(),
+                        needsAdvice ? parts.resolver().status().advice().stream() : Stream.<String>empty(),
                         surroundings.filteredBridges().stream().map(MachineWatch::bridgeAdvice))
                 .flatMap(lines -> lines)
                 .toList();
@@ -242,7 +245,7 @@ final class MachineWatch {
                         + ", so programs reach it directly and not through a service. 'ownLan intercept' changes that")
                 .toList();
         if (!stopped) {
-            publish(new Findings(verdicts, general, direct));
+            publish(new MachineProblems(verdicts, general, passed, direct));
         }
     }
 
@@ -256,19 +259,18 @@ final class MachineWatch {
                 + " net.bridge.bridge-nf-call-iptables and bridge-nf-call-ip6tables to 0, or run a tunneler in the container";
     }
 
-    private void publish(Findings next) {
+    private void publish(MachineProblems next) {
         List<String> known = warnings(findings);
         warnings(next).stream().filter(line -> !known.contains(line)).forEach(LOG::warn);
-        if (findings.hasProblem() && !next.hasProblem()) {
+        if (!findings.isEmpty() && next.isEmpty()) {
             LOG.info("the self-test passes again");
         }
         findings = next;
     }
 
-    private static List<String> warnings(Findings findings) {
-        return Stream.of(findings.problems(), new TreeSet<>(findings.services().values()), findings.notices())
+    private static List<String> warnings(MachineProblems findings) {
+        return Stream.of(findings.general(), new TreeSet<>(findings.byService().values()), findings.notices())
                 .flatMap(Collection::stream)
-                .filter(line -> !line.isEmpty())
                 .distinct()
                 .limit(MAX_WARNINGS)
                 .toList();

@@ -74,6 +74,10 @@ record FlowSets(TableScript script, IpFamily family) {
                 toClient + " tcp flags & rst != 0 " + answered("tcp") + " " + set(OPEN) + " " + end(answered("tcp")));
     }
 
+    void endAtClientsReset(String chain) {
+        script.rule(chain, "tcp flags & rst != 0 " + end(flow("tcp")));
+    }
+
     /** The matches for a TCP packet of a remembered flow. */
     List<String> known() {
         return List.of(flow("tcp") + " " + set(OPEN), flow("tcp") + " " + set(ENDED));

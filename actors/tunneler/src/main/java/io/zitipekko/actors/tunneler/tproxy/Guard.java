@@ -27,9 +27,11 @@ final class Guard {
             """
             release() {
               "$2" -t list chain %2$s output && return
-              for set in %3$s %4$s neighbors; do
-                case $("$2" list set %1$s $set) in *expires*) return 1 ;; esac
+              # Only a connection that has got past its SYN has days left.
+              for set in %3$s %4$s; do
+                case $("$2" list set %1$s $set) in *"expires "?d* | *"expires "??d*) return 1 ;; esac
               done
+              case $("$2" list set %1$s neighbors) in *expires*) return 1 ;; esac
               senders=$("$2" list set %1$s senders)
               for sockets in /proc/net/udp /proc/net/udp6; do
                 [ -r $sockets ] || continue
@@ -138,6 +140,7 @@ final class Guard {
         // Not in 'output', because a firewall may still drop the reset.
         flows.endAtReset("input", "iif lo");
         flows.endAtReset("postrouting", "oif != lo");
+        flows.endAtClientsReset("refuse");
         flows.forgetAtSyn("output");
         flows.forgetAtSyn("prerouting");
         // The port has passed from a client to a socket of the tunneler.

@@ -62,6 +62,16 @@ final class KernelRules implements Kernel {
         }
     }
 
+    /** @throws InterceptionUnavailableException if a tunneler runs */
+    static void sweep() throws IOException {
+        int lock = lock();
+        try {
+            new Janitor(Program.ip(), Program.nft()).finish();
+        } finally {
+            LibC.close(lock);
+        }
+    }
+
     /** An abstract socket's name belongs to the network namespace, and is free again when its process ends. */
     private static int lock() throws IOException {
         byte[] name = LibC.unixAddress("\0ziti-pekko-tproxy".getBytes(US_ASCII));

@@ -93,6 +93,16 @@ public final class Tproxy {
                 blocking(system));
     }
 
+    /** Removes what a tunneler has left whose children were killed too. Does nothing where none could start now. Blocks. */
+    public static void removeLeftovers() throws IOException {
+        try {
+            Preflight.check();
+            KernelRules.sweep();
+        } catch (InterceptionUnavailableException notOurs) {
+            // Without the capability nothing can be removed, and a running tunneler needs its rules.
+        }
+    }
+
     private static Executor blocking(ActorSystem<?> system) {
         return system.dispatchers().lookup(DispatcherSelector.blocking());
     }

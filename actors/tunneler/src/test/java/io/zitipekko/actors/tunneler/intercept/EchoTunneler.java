@@ -77,7 +77,9 @@ public final class EchoTunneler {
                                 && !host.terminators(name).isEmpty());
             } else {
                 var found = interception.selfTest("").toCompletableFuture().join();
-                System.out.println("tested " + new TreeMap<>(found.services()) + " " + found.problems() + " "
+                var services = new TreeMap<>(found.byService());
+                found.passed().forEach(service -> services.put(service, ""));
+                System.out.println("tested " + services + " " + found.general() + " "
                         + found.notices() + " by "
                         + interception.status().resolver().method().orElse(null));
             }

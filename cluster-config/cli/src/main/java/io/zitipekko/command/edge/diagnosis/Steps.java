@@ -52,7 +52,7 @@ public record Steps(ObjectNode json) {
     }
 
     /** Names what nobody has looked at. It does not change the result. */
-    Steps unchecked(String text) {
+    public Steps unchecked(String text) {
         json.withArray("unchecked").add(text);
         return this;
     }
