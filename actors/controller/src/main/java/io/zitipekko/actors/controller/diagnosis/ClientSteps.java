@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What keeps a client's programs from a service although the network would carry the dial. A step that holds is left out. */
@@ -19,9 +21,12 @@ record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Se
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final int MOST_ROUTERS = 4;
 
-    /** @param routers those that the identity is connected to */
-    CompletionStage<List<Step>> all(Collection<RouterId> routers) {
-        return connection(routers).thenApply(client -> Stream.concat(address().stream(), client.stream())
+    /**
+     * @param routers those that the identity is known to be connected to
+     * @param usable those that it may use for the service
+     */
+    CompletionStage<List<Step>> all(Collection<RouterId> routers, List<RouterId> usable) {
+        return connection(routers, usable).thenApply(client -> Stream.concat(address().stream(), client.stream())
                 .toList());
     }
 
@@ -35,30 +40,37 @@ record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Se
                         .fix("Give one of them another name or port. Only applications with an SDK reach both."));
     }
 
-    private CompletionStage<Optional<Step>> connection(Collection<RouterId> routers) {
+    private CompletionStage<Optional<Step>> connection(Collection<RouterId> routers, List<RouterId> usable) {
         Identity identity = question.identity();
         if (question.ownSession().isPresent() || PolicySteps.isRouter(identity)) {
             return CompletableFuture.completedStage(Optional.empty());
         }
         String name = Names.quoted(identity.name());
-        if (routers.isEmpty() && !fabric.isConnected(identity.id())) {
-            // No failure: an application connects only when it dials.
-            return CompletableFuture.completedStage(Optional.of(Step.Kind.CLIENT
-                    .unknown(name + " is offline: it is connected to no router")
-                    .fix("It is offline. Start its application, or its tunneler:", "up")));
-        }
+        boolean listed = !routers.isEmpty() || fabric.isConnected(identity.id());
         String asked = EdgeTls.RESPONDS + identity.id().value();
-        // A router that does not know the question, or does not answer, proves nothing.
-        return routers.stream()
-                .limit(MOST_ROUTERS)
-                .map(router -> fabric.inspect(router, List.of(asked), TIMEOUT)
-                        .handle((answer, failure) -> failure == null
-                                && "false".equals(answer.values().get(asked))))
-                .reduce((one, other) -> one.thenCombine(other, Boolean::logicalAnd))
-                .orElse(CompletableFuture.completedStage(false))
-                .thenApply(silent -> Optional.of(Step.Kind.CLIENT
-                                .unknown(name + " does not respond to its router: it is offline, or very busy")
-                                .fix("Check the network of its machine, and run there:", "status"))
-                        .filter(any -> silent));
+        // Routers report connections some seconds late, so they are asked. One that does not answer proves nothing.
+        CompletionStage<Set<String>> answers = CompletableFuture.completedStage(Set.of());
+        for (RouterId router : (routers.isEmpty() ? usable : routers)
+                .stream().limit(MOST_ROUTERS).toList()) {
+            answers = answers.thenCombine(
+                    fabric.inspect(router, List.of(asked), TIMEOUT)
+                            .handle((answer, failure) ->
+                                    failure == null ? answer.values().getOrDefault(asked, "") : ""),
+                    (some, next) ->
+                            Stream.concat(some.stream(), Stream.of(next)).collect(Collectors.toSet()));
+        }
+        return answers.thenApply(said -> {
+            if (!listed && !said.contains("true")) {
+                // No failure: an application connects only when it dials.
+                return Optional.of(Step.Kind.CLIENT
+                        .unknown(name + " is offline: it is connected to no router")
+                        .fix("It is offline. Start its application, or its tunneler:", "up"));
+            }
+            return !routers.isEmpty() && said.equals(Set.of("false"))
+                    ? Optional.of(Step.Kind.CLIENT
+                            .unknown(name + " does not respond to its router: it is offline, or very busy")
+                            .fix("Check the network of its machine, and run there:", "status"))
+                    : Optional.empty();
+        });
     }
 }

@@ -245,7 +245,7 @@ public final class Diagnosis {
                 })
                 .thenCompose(connections -> (Step.Result.of(steps) == Step.Result.FAILED
                                 ? CompletableFuture.<List<Step>>completedStage(List.of())
-                                : new ClientSteps(view, fabric, question, service).all(status.routers()))
+                                : new ClientSteps(view, fabric, question, service).all(status.routers(), usable))
                         .thenApply(last -> {
                             steps.addAll(last);
                             return new Answer(steps, appData, connections);

@@ -162,7 +162,7 @@ public final class ExplainCommand implements Callable<Integer> {
         }
         ConnectionTable.print(List.of(answer.path("connections")));
         String name = Terminal.text(answer.path("identity"));
-        String identity = name.isEmpty() ? "this machine" : "'" + name + "'";
+        String identity = name.isEmpty() ? "This machine" : "'" + name + "'";
         String service = "'" + Terminal.text(answer.path("service")) + "'";
         System.out.println();
         if (worst == null) {
