@@ -32,21 +32,36 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   from the client --> handshake --> circuit
+ *                        ^  |            |
+ *      next HTTP request +--|------------+
  *                           |            |
  *   to the client   <--- replies <-------+
  * </pre>
  *
- * <p><b>Emits</b> the handshake's replies, and then what the circuit receives.
+ * <p>A tunnel keeps its circuit to the end. HTTP requests are served one after another, each by the circuit of the
+ * previous one if it has the same target. So a server never sees what a client means for another.
  *
- * <p><b>Back-pressures</b> after the handshake, when the circuit does.
+ * <p><b>Emits</b> the handshake's replies, and what the circuit receives.
  *
- * <p><b>Completes</b> with the circuit, or after a refusal. Then it still drains its input, because a reset could destroy
- * the reply.
+ * <p><b>Back-pressures</b> when the circuit does, and while a request waits for its turn.
  *
- * <p><b>Cancels</b> when a client without a circuit reaches the timeout. It fails when an open circuit fails.
+ * <p><b>Completes</b> with a tunnel, the last response or a refusal. Then it still drains its input, because a reset could
+ * destroy the reply.
+ *
+ * <p><b>Cancels</b> when a client without a request reaches the timeout. It fails when a tunnel or a response breaks.
  */
 final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private static final String DEADLINE = "deadline";
+    private static final ByteString NOTHING = ByteString.emptyByteString();
+    /** A client may pause for this many timeouts between two requests. */
+    private static final int IDLE_TIMEOUTS = 12;
+
+    private enum Phase {
+        READING,
+        DIALING,
+        RELAYING,
+        ENDING
+    }
 
     /** Completes when the client's dial begins, or the client is gone. */
     final CompletableFuture<Done> settled = new CompletableFuture<>();
@@ -85,26 +100,42 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     }
 
     private final class Logic extends TimerGraphStageLogic {
+        private Phase phase = Phase.READING;
         private @Nullable Handshake handshake;
+        private @Nullable Server server;
+        /** Null in a tunnel. */
+        private @Nullable HttpExchange exchange;
+
+        private ByteString fromClient = NOTHING;
+        private ByteString forServer = NOTHING;
+        private ByteString forClient = NOTHING;
 
         Logic() {
             super(shape);
             setHandler(in, new AbstractInHandler() {
                 @Override
                 public void onPush() {
-                    read(grab(in));
+                    fromClient = fromClient.concat(grab(in));
+                    pump();
                 }
 
                 @Override
                 public void onUpstreamFinish() {
-                    emitThen(ByteString.emptyByteString(), () -> complete(out));
+                    pump();
                 }
             });
-            setHandler(out, eagerTerminateOutput());
+            setHandler(out, new AbstractOutHandler() {
+                @Override
+                public void onPull() {
+                    pump();
+                }
+            });
         }
 
         @Override
         public void preStart() {
+            // The client's last bytes may still wait when both of its directions have ended.
+            setKeepGoing(true);
             scheduleOnce(DEADLINE, timeout);
             pull(in);
         }
@@ -119,209 +150,267 @@ final class ProxyStage extends GraphStage<FlowShape<ByteString, ByteString>> {
             settled.complete(Done.done());
         }
 
-        private void read(ByteString bytes) {
-            if (bytes.isEmpty()) {
-                pull(in);
-                return;
-            }
-            if (handshake == null) {
-                handshake = handshakes.apply(bytes.head());
-            }
-            Step step = handshake.read(bytes);
-            if (step instanceof Step.More more) {
-                if (more.reply().nonEmpty()) {
-                    emit(out, more.reply());
+        private void pump() {
+            Phase before;
+            do {
+                before = phase;
+                flush();
+                if (phase == Phase.READING) {
+                    read();
+                } else if (phase == Phase.RELAYING && server != null) {
+                    relay(server);
                 }
+            } while (phase != before);
+            flush();
+            if (phase == Phase.ENDING) {
+                drain();
+            }
+            if (fromClient.isEmpty() && !isClosed(in) && !hasBeenPulled(in)) {
                 pull(in);
-            } else if (step instanceof Step.End end) {
-                if (!end.refusal().isEmpty()) {
-                    refusals.accept(end.refusal());
-                }
-                end(end.reply());
-            } else if (step instanceof Step.Connect connect) {
-                cancelTimer(DEADLINE);
-                new Relay(handshake, connect).dial();
-                handshake = null;
             }
         }
 
-        /** Runs {@code then} after all replies so far have left. */
-        private void emitThen(ByteString reply, Runnable then) {
-            emit(out, reply, then::run);
+        private void flush() {
+            if (forClient.nonEmpty() && isAvailable(out)) {
+                push(out, forClient);
+                forClient = NOTHING;
+            }
+        }
+
+        private void read() {
+            if (server != null && (server.receives.isAvailable() || server.receives.isClosed())) {
+                closeServer();
+            }
+            if (fromClient.nonEmpty()) {
+                Handshake reader = handshake == null ? handshakes.apply(fromClient.head()) : handshake;
+                handshake = reader;
+                Step step = reader.read(fromClient);
+                fromClient = NOTHING;
+                if (step instanceof Step.More more) {
+                    forClient = forClient.concat(more.reply());
+                } else if (step instanceof Step.End end) {
+                    if (!end.refusal().isEmpty()) {
+                        refusals.accept(end.refusal());
+                    }
+                    end(end.reply());
+                } else if (step instanceof Step.Connect connect) {
+                    connect(reader, connect);
+                }
+            }
+            if (phase == Phase.READING && isClosed(in)) {
+                end(NOTHING);
+            }
+        }
+
+        private void connect(Handshake asked, Step.Connect connect) {
+            cancelTimer(DEADLINE);
+            handshake = null;
+            exchange = connect.exchange().orElse(null);
+            forServer = connect.head();
+            fromClient = connect.rest();
+            if (server != null && exchange != null && server.target.equals(connect.target())) {
+                server.mayBeStale = true;
+                phase = Phase.RELAYING;
+                return;
+            }
+            closeServer();
+            phase = Phase.DIALING;
+            InetSocketAddress target = connect.target();
+            Client client =
+                    new Client(Protocol.TCP, source, target, target.isUnresolved() ? target.getHostString() : "");
+            boolean known = dials.table().find(client).isPresent();
+            AsyncCallback<Optional<Throwable>> dialed = createAsyncCallback(failed -> {
+                if (failed.isPresent()) {
+                    String reason = Explanation.of(failed.get());
+                    end(asked.refused(known ? Refusal.ofDial(reason) : Refusal.NO_SERVICE, reason));
+                } else {
+                    forClient = forClient.concat(connect.granted());
+                    phase = Phase.RELAYING;
+                }
+                pump();
+            });
+            server = new Server(target);
+            server.dial(client).opened().whenComplete((opened, failed) -> dialed.invoke(Optional.ofNullable(failed)));
+            settled.complete(Done.done());
+        }
+
+        private void relay(Server to) {
+            HttpExchange http = exchange;
+            try {
+                send(to);
+                receive(to);
+                if (http != null && http.isUpgraded()) {
+                    exchange = null;
+                    send(to);
+                    receive(to);
+                } else if (http != null && http.isOver() && forClient.isEmpty()) {
+                    next(http, to);
+                }
+            } catch (BadMessageException e) {
+                if (http == null || http.hasResponded()) {
+                    reset(e);
+                } else if (to.mayBeStale && to.receives.isClosed()) {
+                    // Its close has crossed the request. The client sees the same, and knows whether it may retry.
+                    end(NOTHING);
+                } else {
+                    refusals.accept(String.valueOf(e.getMessage()));
+                    end(http.page(e));
+                }
+            }
+        }
+
+        private void send(Server to) throws BadMessageException {
+            while (forServer.nonEmpty() ? to.takes(forServer) : fromClient.nonEmpty()) {
+                MessageBody.Split split =
+                        exchange == null ? new MessageBody.Split(fromClient, NOTHING) : exchange.toServer(fromClient);
+                forServer = split.passed();
+                fromClient = split.rest();
+                if (forServer.isEmpty()) {
+                    break;
+                }
+            }
+            if (forServer.isEmpty() && fromClient.isEmpty() && isClosed(in) && !to.sends.isClosed()) {
+                to.sends.complete();
+            }
+        }
+
+        private void receive(Server from) throws BadMessageException {
+            HttpExchange http = exchange;
+            if (http != null && http.isOver()) {
+                return;
+            }
+            if (forClient.isEmpty() && from.receives.isAvailable()) {
+                ByteString bytes = from.receives.grab();
+                from.mayBeStale = false;
+                if (!from.receives.isClosed()) {
+                    from.receives.pull();
+                }
+                forClient = http == null ? bytes : http.toClient(bytes);
+                flush();
+            }
+            boolean ended = forClient.isEmpty() && from.receives.isClosed() && !from.receives.isAvailable();
+            if (http == null && from.failure != null) {
+                reset(from.failure);
+            } else if (http == null && ended) {
+                // Each direction of a tunnel ends by itself.
+                complete(out);
+                if (from.sends.isClosed()) {
+                    phase = Phase.ENDING;
+                    scheduleOnce(DEADLINE, timeout);
+                }
+            } else if (http != null && ended && !http.isOver() && !http.isUpgraded()) {
+                if (from.failure != null) {
+                    throw BadMessageException.ofServer(Explanation.of(from.failure));
+                }
+                http.serverEnded();
+            }
+        }
+
+        private void next(HttpExchange over, Server last) {
+            exchange = null;
+            if (!over.keepsClient()) {
+                end(NOTHING);
+                return;
+            }
+            if (!over.keepsServer() || forServer.nonEmpty() || last.sends.isClosed()) {
+                closeServer();
+            }
+            phase = Phase.READING;
+            scheduleOnce(DEADLINE, timeout.multipliedBy(IDLE_TIMEOUTS));
         }
 
         private void end(ByteString reply) {
+            closeServer();
+            forClient = forClient.concat(reply);
+            phase = Phase.ENDING;
             scheduleOnce(DEADLINE, timeout);
-            emitThen(reply, () -> complete(out));
-            drain();
+        }
+
+        private void reset(Throwable cause) {
+            phase = Phase.ENDING;
+            failStage(cause);
         }
 
         private void drain() {
-            setHandler(in, new AbstractInHandler() {
-                @Override
-                public void onPush() {
-                    pull(in);
-                }
-
-                @Override
-                public void onUpstreamFinish() {}
-            });
-            if (!isClosed(in) && !hasBeenPulled(in)) {
-                pull(in);
+            fromClient = NOTHING;
+            if (forClient.isEmpty()) {
+                complete(out);
+                setKeepGoing(false);
             }
         }
 
-        /** Joins the client to its circuit. Each direction ends by itself. */
-        private final class Relay {
-            private final SubSourceOutlet<ByteString> toServer = new SubSourceOutlet<>("ProxyStage.toServer");
-            private final SubSinkInlet<ByteString> fromServer = new SubSinkInlet<>("ProxyStage.fromServer");
-            private final Step.Connect connect;
-            /** Null once the dial has its result, to free its memory. */
-            private @Nullable Handshake asked;
-            /** The bytes of the client that wait for the circuit's demand. */
-            private ByteString waiting;
-            /** Whether the server gets nothing after those. */
-            private boolean sentAll;
-            /** Whether the client has its reply, so that the server's data, end or failure may follow. */
-            private boolean open;
-
-            private @Nullable Throwable failure;
-
-            Relay(Handshake asked, Step.Connect connect) {
-                this.asked = asked;
-                this.connect = connect;
-                this.waiting = connect.early();
-            }
-
-            void dial() {
-                InetSocketAddress target = connect.target();
-                Client client =
-                        new Client(Protocol.TCP, source, target, target.isUnresolved() ? target.getHostString() : "");
-                boolean known = dials.table().find(client).isPresent();
-                // The client's last bytes may still wait when both of its directions have ended.
-                setKeepGoing(true);
-                handleClient();
-                handleServer();
-                Circuit circuit = Source.fromGraph(toServer.source())
-                        .viaMat(dials.intercepted(client), Keep.right())
-                        .to(fromServer.sink())
-                        .withAttributes(Circuit.EVENT_LOOP)
-                        .run(subFusingMaterializer());
-                fromServer.pull();
-                AsyncCallback<Optional<Throwable>> result = createAsyncCallback(failed -> dialed(known, failed));
-                circuit.opened().whenComplete((opened, failed) -> result.invoke(Optional.ofNullable(failed)));
-                settled.complete(Done.done());
-            }
-
-            private void dialed(boolean known, Optional<Throwable> failed) {
-                if (failed.isPresent() && asked != null) {
-                    String reason = Explanation.of(failed.get());
-                    if (!toServer.isClosed()) {
-                        toServer.fail(failed.get());
-                    }
-                    setKeepGoing(false);
-                    end(asked.refused(known ? Refusal.ofDial(reason) : Refusal.NO_SERVICE, reason));
-                } else {
-                    emitThen(connect.granted(), this::opened);
+        private void closeServer() {
+            if (server != null) {
+                if (!server.sends.isClosed()) {
+                    server.sends.complete();
                 }
-                asked = null;
+                server.receives.cancel();
+                server = null;
+            }
+        }
+
+        /** The two ends of a circuit. */
+        private final class Server {
+            final SubSourceOutlet<ByteString> sends = new SubSourceOutlet<>("ProxyStage.toServer");
+            final SubSinkInlet<ByteString> receives = new SubSinkInlet<>("ProxyStage.fromServer");
+            final InetSocketAddress target;
+            /** It was idle, and has sent nothing since. */
+            boolean mayBeStale;
+
+            @Nullable
+            Throwable failure;
+
+            Server(InetSocketAddress target) {
+                this.target = target;
             }
 
-            private void opened() {
-                open = true;
-                setHandler(out, new AbstractOutHandler() {
+            Circuit dial(Client client) {
+                sends.setHandler(new AbstractOutHandler() {
                     @Override
                     public void onPull() {
-                        receive();
-                    }
-                });
-                receive();
-            }
-
-            private void handleClient() {
-                setHandler(in, new AbstractInHandler() {
-                    @Override
-                    public void onPush() {
-                        ByteString bytes = grab(in);
-                        waiting = connect.rest().apply(bytes);
-                        sentAll = waiting.size() < bytes.size();
-                        send();
-                    }
-
-                    @Override
-                    public void onUpstreamFinish() {
-                        sentAll = true;
-                        send();
-                    }
-                });
-                toServer.setHandler(new AbstractOutHandler() {
-                    @Override
-                    public void onPull() {
-                        send();
+                        pump();
                     }
 
                     @Override
                     public void onDownstreamFinish(Throwable cause) {
-                        stopSending();
+                        pump();
                     }
                 });
-            }
-
-            private void stopSending() {
-                setKeepGoing(false);
-                drain();
-            }
-
-            private void send() {
-                if (toServer.isClosed()) {
-                    return;
-                }
-                if (waiting.nonEmpty() && toServer.isAvailable()) {
-                    toServer.push(waiting);
-                    waiting = ByteString.emptyByteString();
-                }
-                if (waiting.isEmpty() && sentAll) {
-                    toServer.complete();
-                    stopSending();
-                } else if (waiting.isEmpty() && !hasBeenPulled(in)) {
-                    pull(in);
-                }
-            }
-
-            private void handleServer() {
-                fromServer.setHandler(new AbstractInHandler() {
+                receives.setHandler(new AbstractInHandler() {
                     @Override
                     public void onPush() {
-                        receive();
+                        pump();
                     }
 
                     @Override
                     public void onUpstreamFinish() {
-                        receive();
+                        pump();
                     }
 
                     @Override
                     public void onUpstreamFailure(Throwable cause) {
                         failure = cause;
-                        receive();
+                        pump();
                     }
                 });
+                Circuit circuit = Source.fromGraph(sends.source())
+                        .viaMat(dials.intercepted(client), Keep.right())
+                        .to(receives.sink())
+                        .withAttributes(Circuit.EVENT_LOOP)
+                        .run(subFusingMaterializer());
+                receives.pull();
+                return circuit;
             }
 
-            private void receive() {
-                if (!open) {
-                    return;
+            /** What a server no longer reads is dropped. */
+            boolean takes(ByteString bytes) {
+                if (!sends.isClosed() && !sends.isAvailable()) {
+                    return false;
                 }
-                if (fromServer.isAvailable() && isAvailable(out)) {
-                    push(out, fromServer.grab());
+                if (!sends.isClosed()) {
+                    sends.push(bytes);
                 }
-                if (failure != null) {
-                    failStage(failure);
-                } else if (!fromServer.isAvailable() && fromServer.isClosed()) {
-                    complete(out);
-                } else if (!fromServer.isAvailable() && !fromServer.hasBeenPulled()) {
-                    fromServer.pull();
-                }
+                return true;
             }
         }
     }

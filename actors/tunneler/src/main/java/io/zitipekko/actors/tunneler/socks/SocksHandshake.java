@@ -2,7 +2,6 @@ package io.zitipekko.actors.tunneler.socks;
 
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.util.ByteString;
 
 /** SOCKS5 (RFC 1928) with the command CONNECT, and its passwords (RFC 1929). No message is longer than 513 bytes. */
@@ -106,8 +105,7 @@ final class SocksHandshake implements Handshake {
                 : Optional.of(Handshake.target(unread.slice(4, end).toArray(), port));
         return target.isEmpty()
                 ? end(reply(Refusal.NO_SERVICE.socks), "the client asks for an invalid host name")
-                : new Step.Connect(
-                        target.get(), replies.concat(reply(0)), unread.drop(end + 2), UnaryOperator.identity());
+                : Step.Connect.tunnel(target.get(), replies.concat(reply(0)), unread.drop(end + 2));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.tunneler.socks;
 
 import java.net.InetSocketAddress;
-import java.util.function.UnaryOperator;
+import java.util.Optional;
 import org.apache.pekko.util.ByteString;
 
 /** What a {@link Handshake} asks for after it has read more bytes. */
@@ -21,9 +21,19 @@ sealed interface Step {
      *
      * @param target unresolved if it is a name
      * @param granted the reply after a successful dial
-     * @param early the first bytes for the server
-     * @param rest returns the start of the client's later bytes that the server may get. Once it cuts, nothing follows
+     * @param head the first bytes for the server
+     * @param rest what the client has sent after its request
+     * @param exchange empty for a tunnel, which passes all bytes
      */
-    record Connect(InetSocketAddress target, ByteString granted, ByteString early, UnaryOperator<ByteString> rest)
-            implements Step {}
+    record Connect(
+            InetSocketAddress target,
+            ByteString granted,
+            ByteString head,
+            ByteString rest,
+            Optional<HttpExchange> exchange)
+            implements Step {
+        static Connect tunnel(InetSocketAddress target, ByteString granted, ByteString rest) {
+            return new Connect(target, granted, ByteString.emptyByteString(), rest, Optional.empty());
+        }
+    }
 }

@@ -6,18 +6,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.host.HostSettings;
 import io.zitipekko.actors.tunneler.overlay.MemoryOverlay;
+import io.zitipekko.actors.tunneler.tproxy.Program;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +47,8 @@ final class LocalProxyTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final int PATIENCE = 25_000;
     private static final String LOGIN = "Proxy-Authorization: Basic YTpzZWNyZXQ=\r\n";
+    private static final String GET = "GET http://web.ziti/ HTTP/1.1\r\n" + LOGIN;
+    private static final String VIA = "Via: 1.1 ziti-pekko\r\n";
     private static final String SOCKS_LOGIN = "\5\1\2\1\1a\6secret";
 
     private final ServerSocket server = new ServerSocket(0, 50, LOOPBACK);
@@ -175,18 +183,180 @@ final class LocalProxyTest {
                 "Content-Length: 4\r\n\r\nbody",
                 "Transfer-Encoding: chunked\r\n\r\n2;a=b\r\n\r\n\r\n0\r\nSum: 1\r\n\r\n"
             })
-    void aServerNeverGetsASecondRequestOrThePassword(String body) throws IOException {
-        String second = "GET http://idle.ziti/ HTTP/1.1\r\nCookie: of-another-host\r\n\r\n";
-        try (Socket client = send("PUT http://web.ziti?q HTTP/1.1\r\nHost: other\r\nConnection: keep-alive, Hop\r\n"
+    void aServerGetsNeitherARequestForAnotherNorThePassword(String body) throws IOException {
+        String second = "GET http://idle.ziti/ HTTP/1.1\r\nCookie: of-another-host\r\n" + LOGIN + "\r\n";
+        try (Socket client = send("\r\nPUT http://web.ziti?q HTTP/1.1\r\nHost: other\r\nConnection: keep-alive, Hop\r\n"
                         + "Hop: 1\r\n" + LOGIN + body + second);
                 Socket served = accept()) {
-            write(client, second);
+            expect(served, "PUT /?q HTTP/1.1\r\nHost: web.ziti\r\n" + VIA + body);
+            write(served, "HTTP/1.1 204 Done\r\n\r\n");
 
-            assertThat(rest(served)).isEqualTo("PUT /?q HTTP/1.1\r\nHost: web.ziti\r\nConnection: close\r\n" + body);
-            write(served, "response");
-            served.shutdownOutput();
-            assertThat(rest(client)).isEqualTo("response");
+            assertThat(rest(served)).isEmpty();
+            assertThat(rest(client)).startsWith("HTTP/1.1 204 Done\r\n" + VIA + "\r\nHTTP/1.1 502");
         }
+    }
+
+    private static void expect(Socket socket, String text) throws IOException {
+        assertThat(socket.getInputStream().readNBytes(text.length()))
+                .asString(ISO_8859_1)
+                .isEqualTo(text);
+    }
+
+    /** In each case '|' ends a line, and '~' is the proxy's Via. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '>',
+            textBlock =
+                    """
+                    GET  > 200 OK|Keep-Alive: timeout=5|Connection: Hop|Hop: 1|Content-Length: 2||ab > 200 OK|~Content-Length: 2||ab
+                    GET  > 200 OK|A : b|  c|Content-Length: 2, 2||ab                  > 200 OK|A: b c|~Content-Length: 2||ab
+                    GET  > 200 OK|Transfer-Encoding: chunked||1|a|0|Sum: 1||          > 200 OK|~Transfer-Encoding: chunked||1|a|0|Sum: 1||
+                    GET  > 103 Hints|Link: a||HTTP/1.1 304 Same|Content-Length: 9||   > 103 Hints|Link: a|~|HTTP/1.1 304 Same|~Content-Length: 9||
+                    HEAD > 200 OK|Content-Length: 9||                                 > 200 OK|~Content-Length: 9||
+                    """)
+    void requestsForOneServerShareACircuit(String method, String response, String forwarded) throws IOException {
+        String request = method + " http://web.ziti/ HTTP/1.1\r\n" + LOGIN + "\r\n";
+        try (Socket client = send(request + request);
+                Socket served = accept()) {
+            for (int i = 0; i < 3; i++) {
+                expect(served, method + " / HTTP/1.1\r\nHost: web.ziti\r\n" + VIA + "\r\n");
+                write(served, message(response));
+                expect(client, message(forwarded));
+                write(client, i == 1 ? request : "");
+            }
+        }
+        assertThat(alice.dials).hasSize(1);
+    }
+
+    private static String message(String text) {
+        return "HTTP/1.1 " + text.replace("|", "\r\n").replace("~", VIA);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Connection: close\r\n", ""})
+    void theClientsConnectionOutlivesTheServers(String header) throws IOException {
+        try (Socket client = send("")) {
+            for (int i = 0; i < 2; i++) {
+                write(client, GET + "\r\n");
+                try (Socket served = accept()) {
+                    expect(served, "GET / HTTP/1.1\r\nHost: web.ziti\r\n" + VIA + "\r\n");
+                    write(served, "HTTP/1.1 200 OK\r\n" + header + "Content-Length: 1\r\n\r\na");
+                    served.shutdownOutput();
+                    expect(client, message("200 OK|~Content-Length: 1||a"));
+                    assertThat(rest(served)).isEmpty();
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '>',
+            textBlock =
+                    """
+                    1.1                   > 200 OK||to the end                            > 200 OK|~Connection: close||to the end
+                    1.1|Connection: close > 200 OK|Content-Length: 1||a                   > 200 OK|~Content-Length: 1|Connection: close||a
+                    1.1|Content-Length: 9 > 413 No|Content-Length: 0||                    > 413 No|~Content-Length: 0|Connection: close||
+                    1.0                   > 100 Go||HTTP/1.1 200 OK|Transfer-Encoding: chunked||1|a|1|b|0|| > 200 OK|~Connection: close||ab
+                    1.1                   > 200 OK|Content-Le                             > 502 Bad Gateway|
+                    1.1                   > 200 OK|Content-Length: 1, 2||a                > 502 Bad Gateway|
+                    1.1                   > 101 Unasked||                                 > 502 Bad Gateway|
+                    """)
+    void theProxyAnnouncesThatItCloses(String request, String response, String forwarded) throws IOException {
+        try (Socket client =
+                        send("GET http://web.ziti/ HTTP/" + request.replace("|", "\r\n") + "\r\n" + LOGIN + "\r\n");
+                Socket served = accept()) {
+            write(served, message(response));
+            served.shutdownOutput();
+
+            assertThat(rest(client)).startsWith(message(forwarded)).contains("Connection: close");
+        }
+    }
+
+    @Test
+    void aResponseThatIsCutShortResetsTheClient() throws IOException {
+        try (Socket client = send(GET + "\r\n");
+                Socket served = accept()) {
+            write(served, message("200 OK|Content-Length: 2||a"));
+            expect(client, message("200 OK|~Content-Length: 2||a"));
+            served.shutdownOutput();
+
+            assertThatThrownBy(() -> rest(client)).isInstanceOf(SocketException.class);
+        }
+    }
+
+    @Test
+    void anUpgradeBecomesATunnel() throws IOException {
+        String upgrade = "Connection: Upgrade\r\nUpgrade: websocket\r\n\r\n";
+        try (Socket client = send(GET + upgrade + "early ");
+                Socket served = accept()) {
+            expect(served, "GET / HTTP/1.1\r\nHost: web.ziti\r\n" + VIA + upgrade);
+            write(served, "HTTP/1.1 101 Switching\r\n" + upgrade + "hello");
+            served.shutdownOutput();
+            assertThat(rest(client)).isEqualTo("HTTP/1.1 101 Switching\r\n" + VIA + upgrade + "hello");
+            write(client, "late");
+            client.shutdownOutput();
+
+            assertThat(rest(served)).isEqualTo("early late");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"curl", "python3", "java"})
+    void otherPeoplesClientsSendSeveralRequestsOverOneCircuit(String program, @TempDir Path folder) throws Exception {
+        assumeTrue(LocalProxy.knowsUsers()
+                && (program.equals("java") || Program.find(program).isPresent()));
+        pac = open(Optional.empty(), Duration.ofMinutes(1));
+        int port = server.getLocalPort();
+        server.close();
+        HttpServer web = HttpServer.create(new InetSocketAddress(LOOPBACK, port), 0);
+        web.createContext("/", exchange -> {
+            int length = exchange.getRequestBody().readAllBytes().length;
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write((length + " ").getBytes(ISO_8859_1));
+            exchange.close();
+        });
+        web.start();
+        Path body = Files.write(folder.resolve("body"), new byte[2 << 20]);
+        try {
+            assertThat(upload(program, body)).isEqualTo("2097152 ".repeat(3));
+            assertThat(alice.dials).hasSize(1);
+        } finally {
+            web.stop(0);
+        }
+    }
+
+    private String upload(String program, Path body) throws Exception {
+        String url = "http://web.ziti/";
+        if (program.equals("java")) {
+            HttpClient client = HttpClient.newBuilder()
+                    .proxy(ProxySelector.of(new InetSocketAddress(LOOPBACK, pac.getPort())))
+                    .build();
+            HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                    .POST(HttpRequest.BodyPublishers.ofFile(body))
+                    .expectContinue(true)
+                    .build();
+            StringBuilder answers = new StringBuilder();
+            for (int i = 0; i < 3; i++) {
+                answers.append(client.send(request, HttpResponse.BodyHandlers.ofString())
+                        .body());
+            }
+            return answers.toString();
+        }
+        String python =
+                """
+                import http.client, sys
+                proxy = http.client.HTTPConnection(sys.argv[1])
+                for _ in range(3):
+                    proxy.request("POST", sys.argv[2], open(sys.argv[3], "rb"))
+                    print(proxy.getresponse().read().decode(), end="")
+                """;
+        String[] arguments = program.equals("curl")
+                ? new String[] {
+                    "-sS", "--noproxy", "", "-x", pac.getAuthority(), "--data-binary", "@" + body, url + "[1-3]"
+                }
+                : new String[] {"-c", python, pac.getAuthority(), url, body.toString()};
+        return Program.find(program).orElseThrow().run("", arguments);
     }
 
     @ParameterizedTest
