@@ -3,6 +3,7 @@ package io.zitipekko.transport.tls.engine;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -23,6 +24,14 @@ final class NativeEngine extends ForwardingEngine {
     private static final int MAX_PLAIN = 16 * 1024;
     /** A record's header, nonce and tag, and the answer to a key update that may precede it. */
     private static final int OVERHEAD = 64;
+
+    /** A record's own overhead is at most this, so more means that a key update precedes it. */
+    private static final int RECORD_OVERHEAD = 29;
+
+    /** 2^24.5 full records (RFC 8446 section 5.5), less a margin. BoringSSL updates its key only if the peer asks. */
+    private static final long BYTES_FOR_ONE_KEY = 23_000_000L * MAX_PLAIN;
+    /** Links and control channels reconnect, and lose no circuit. An edge channel would lose all its connections. */
+    private static final Set<String> RECONNECTING = Set.of("ziti-link", "ziti-ctrl");
 
     private static final int CHANGE_CIPHER_SPEC = 20;
     private static final int HANDSHAKE = 22;
@@ -58,6 +67,10 @@ final class NativeEngine extends ForwardingEngine {
     private @Nullable SSLException failure;
 
     private boolean outboundClosed;
+
+    private final long keyLimit = Long.getLong("ziti.tls.keyLimit", BYTES_FOR_ONE_KEY);
+    /** Bytes that were sent with the present key, with the overhead of their records. */
+    private long keyUse;
 
     // Other threads look at these without waiting for a task.
     private volatile boolean proved;
@@ -205,15 +218,27 @@ final class NativeEngine extends ForwardingEngine {
             return result(Status.BUFFER_OVERFLOW, 0, 0);
         }
         try {
+            if (keyUse >= keyLimit) {
+                retireKey();
+            }
             hooks().write(from, offset, count);
             ByteBuffer record = hooks().take();
             int size = record.remaining();
+            keyUse = size > count + RECORD_OVERHEAD ? size : keyUse + size;
             to.put(record);
             return result(Status.OK, count, size);
         } catch (SSLException e) {
             fail(e);
             throw takeFailure();
         }
+    }
+
+    private void retireKey() throws SSLException {
+        if (RECONNECTING.contains(getApplicationProtocol())
+                && conscrypt.getSession().getCipherSuite().contains("_GCM_")) {
+            throw new SSLException("reconnecting, because one TLS key has encrypted " + (keyUse >> 30) + " GiB");
+        }
+        keyUse = 0;
     }
 
     private SSLEngineResult sendPending(ByteBuffer to) {
