@@ -5,6 +5,17 @@
 {{- end }}
 {{- $name := include "name" . }}
 {{- $home := printf "/var/lib/%s/up" .Chart.Name }}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ $name }}-tunneler
+  labels: {{- include "labels" . | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {{- include "labels" . | nindent 6 }}
+      app.kubernetes.io/component: tunneler
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -14,7 +25,7 @@ spec:
   serviceName: {{ $name }}-tunneler
   replicas: {{ $own.replicas }}
   podManagementPolicy: Parallel
-  # Its terminators take some seconds.
+  # All controllers learn of its terminators.
   minReadySeconds: 10
   selector:
     matchLabels: {{- include "labels" . | nindent 6 }}
@@ -40,7 +51,10 @@ spec:
           args: [ tunnel, host, --identity-dir, {{ $home }}/identities ]
           env:
             - { name: ZITI_PEKKO_HEAP, value: {{ $own.heap | default "" | quote }} }
+            - { name: ZITI_PEKKO_READY_PORT, value: "1281" }
             {{- with $own.env }}{{ toYaml . | nindent 12 }}{{ end }}
+          # This loopback port listens while the tunneler has all its terminators.
+          readinessProbe: { exec: { command: [ health, "1281" ] }, periodSeconds: 5, timeoutSeconds: 5{{ if include "waitsInProbe" . }}, successThreshold: 3{{ end }} }
           resources: {{ toJson ($own.resources | default dict) }}
           volumeMounts:
             - { name: data, mountPath: /var/lib/{{ .Chart.Name }} }

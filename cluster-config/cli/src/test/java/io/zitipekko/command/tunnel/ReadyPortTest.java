@@ -1,0 +1,36 @@
+package io.zitipekko.command.tunnel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.transport.address.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReadyPortTest {
+    private final int port = FreePorts.neighbors(1);
+    private final ReadyPort ready = new ReadyPort(port);
+
+    @Test
+    void itListensOnlyWhileEachServerHasItsTerminator() {
+        assertThat(listensWith("", "tcp:db:5432", "not bound")).isFalse();
+        assertThat(listensWith("", "tcp:db:5432", "")).isTrue();
+        assertThat(listensWith("", "", "its config is unusable")).isTrue();
+        assertThat(listensWith("not logged in", "", "")).isFalse();
+    }
+
+    private boolean listensWith(String identityProblem, String server, String problem) {
+        var hosted = new TunnelStatus.Hosted("db", server, "", 0, "", problem, "", false);
+        var identity = new TunnelStatus.Identity("key", "db1", identityProblem, List.of(), List.of(hosted), List.of());
+        ready.follow(
+                new TunnelStatus(List.of(identity), List.of(), new TunnelStatus.Counters(0, 0, 0, 0, 0, 0), List.of()));
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return socket.isConnected();
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+}
