@@ -73,6 +73,11 @@ record UpService(String script, boolean router) {
             throw new CommandFailure("the user " + USER + " cannot run " + script + " (" + trial.output()
                     + "): move the program to a folder that all users can read, such as /opt");
         }
+        if (run("", List.of("getenforce")).output().equals("Enforcing")) {
+            requireExecutable(
+                    script,
+                    run("", List.of("stat", "-L", "--format=%C", script)).output());
+        }
         if (!owns(home)) {
             // Fails while root runs 'up' there.
             home.lock().close();
@@ -113,6 +118,14 @@ record UpService(String script, boolean router) {
                 .collect(Collectors.joining());
     }
 
+    /** The trial does not show this, because it does not run in systemd's domain. A moved file keeps its label. */
+    static void requireExecutable(String script, String selinuxLabel) {
+        if (selinuxLabel.matches("[^:]*:[^:]*:(\\w*home_\\w*|\\w*tmp_t|default_t|unlabeled_t)(:.*)?")) {
+            throw new CommandFailure("SELinux does not let systemd run " + script + ", whose label is " + selinuxLabel
+                    + ": move the program's directory to /opt, and run 'restorecon -R' on it");
+        }
+    }
+
     private void writeFiles() throws IOException {
         String proxy = proxySettings(System.getenv());
         if (!proxy.isEmpty()) {
@@ -139,6 +152,8 @@ record UpService(String script, boolean router) {
         StringBuilder start = new StringBuilder("ExecStart=" + quoted(script) + " up");
         environment().forEach(variable -> start.append("\nEnvironment=").append(quoted(variable)));
         String text = resource("tunnel.service").replace("ExecStart=/usr/bin/ziti-pekko up", start);
+        // The unit outlives a removal of the program, and would then fail every two seconds.
+        text = text.replace("[Unit]\n", "[Unit]\nConditionFileIsExecutable=" + script.replace("%", "%%") + "\n");
         if (Stream.of(script, System.getProperty("java.home")).anyMatch(path -> path.matches("/(home|root)/.*"))) {
             text = text.replace("ProtectHome=yes", "ProtectHome=read-only");
         }
