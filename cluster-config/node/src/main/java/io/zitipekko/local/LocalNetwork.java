@@ -131,7 +131,12 @@ public final class LocalNetwork implements AutoCloseable, NetworkNodes {
 
     /** Creates a router at the controller and enrolls it. */
     public void enrollRouter(int i) {
-        ObjectNode body = JSON.createObjectNode().put("name", NetworkHome.routerName(i));
+        enrollRouter(i, false);
+    }
+
+    public void enrollRouter(int i, boolean tunneler) {
+        ObjectNode body =
+                JSON.createObjectNode().put("name", NetworkHome.routerName(i)).put("isTunnelerEnabled", tunneler);
         body.set("roleAttributes", texts(NetworkHome.routerAttribute(i), "public"));
         String id = management().create("edge-routers", body).path("id").asText();
         String jwt =

@@ -15,7 +15,7 @@ enum Milestone {
     /** The administrator exists. */
     INITIALIZED,
     ROUTERS_ENROLLED,
-    /** The routers are linked, and the identities may dial and bind. */
+    /** The routers are linked, and the identities may dial and bind. Its text is the port of the routers' service. */
     READY,
     COMMANDS_DONE,
     TRAFFIC_DONE,

@@ -1,5 +1,7 @@
 package io.zitipekko.command.training;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
@@ -12,6 +14,8 @@ import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.provider.NativeCryptography;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +23,7 @@ import java.util.function.BooleanSupplier;
 
 /** Sets up the network of the {@link Training}, and kills its processes if one of them fails. The JVM archives nothing of this process. */
 final class TrainingNetwork {
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int ROUTERS = 2;
     private static final Duration LONGEST_CALL = Duration.ofMinutes(2);
 
@@ -44,6 +49,8 @@ final class TrainingNetwork {
         NativeCryptography.install();
         NetworkHome home = new NetworkHome(Training.HOME, FreePorts.neighbors(NetworkHome.ports(1, ROUTERS)), ROUTERS);
         home.prepare();
+        addTunneler(home.routerFile(0), "proxy");
+        addTunneler(home.routerFile(1), "host");
         Milestone.CONFIGURED.reach(home.apiAddress());
         long controller = processes.get(0).pid();
         await("the controller", () -> Training.listens(home.controllerPort(0)));
@@ -56,25 +63,57 @@ final class TrainingNetwork {
         await("a login", () -> logsIn(network));
         Milestone.INITIALIZED.reach(password);
         for (int i = 0; i < ROUTERS; i++) {
-            network.enrollRouter(i);
+            network.enrollRouter(i, true);
         }
         Milestone.ROUTERS_ENROLLED.reach();
         createServices(network);
+        int port = FreePorts.neighbors(2);
+        createRoutersService(network, port);
         ManagementClient api = network.management();
         await("a link", () -> !api.links().isEmpty());
-        Milestone.READY.reach();
+        Milestone.READY.reach(Integer.toString(port));
         await("the restart", Milestone.RESTARTED::isReached);
         await("a login after the restart", () -> logsIn(network));
         Milestone.VERIFIED.reach();
+    }
+
+    private static void addTunneler(Path file, String mode) throws IOException {
+        String tunneler = "\nlisteners:\n  - { binding: tunnel, options: { mode: " + mode + " } }\n";
+        Files.writeString(file, Files.readString(file).replace("\nlisteners:\n", tunneler));
+    }
+
+    /** The first router offers it at this port. The second one hosts it, for a server at the next port. */
+    private static void createRoutersService(LocalNetwork network, int port) {
+        ManagementClient api = network.management();
+        ObjectNode proxy = JSON.objectNode().put("port", port).put("binding", "127.0.0.1");
+        proxy.putArray("protocols").add("tcp");
+        ObjectNode host = JSON.objectNode()
+                .put("protocol", "tcp")
+                .put("address", "localhost")
+                .put("port", port + 1);
+        ObjectNode service = JSON.objectNode().put("name", "routed").put("encryptionRequired", true);
+        service.putArray("configs").add(createConfig(api, "proxy.v1", proxy)).add(createConfig(api, "host.v1", host));
+        List<String> routed =
+                List.of("@" + api.create("services", service).path("id").asText());
+        for (int i = 0; i < ROUTERS; i++) {
+            String type = i == 0 ? "Dial" : "Bind";
+            List<String> router = List.of("@" + api.resolve("edge-routers", NetworkHome.routerName(i)));
+            network.createPolicy("service-policies", "routed-" + type, type, router, routed);
+        }
+    }
+
+    private static String createConfig(ManagementClient api, String type, ObjectNode data) {
+        ObjectNode config = JSON.objectNode().put("name", type).put("configTypeId", api.resolve("config-types", type));
+        return api.create("configs", config.set("data", data)).path("id").asText();
     }
 
     private static void createServices(LocalNetwork network) {
         List<String> all = List.of("#all");
         List<String> client = List.of("#" + TrainingTraffic.CLIENT);
         List<String> host = List.of("#" + TrainingTraffic.HOST);
-        TrainingTraffic.SERVICES.forEach(service -> network.createService(service, true));
-        network.createPolicy("service-policies", "dial", "Dial", client, all);
-        network.createPolicy("service-policies", "bind", "Bind", host, all);
+        TrainingTraffic.SERVICES.forEach(service -> network.createService(service, true, "sdk"));
+        network.createPolicy("service-policies", "dial", "Dial", client, List.of("#sdk"));
+        network.createPolicy("service-policies", "bind", "Bind", host, List.of("#sdk"));
         // Client and host use different routers, so every payload crosses a link.
         network.createPolicy("edge-router-policies", "client", "", client, List.of("#a"));
         network.createPolicy("edge-router-policies", "host", "", host, List.of("#b"));

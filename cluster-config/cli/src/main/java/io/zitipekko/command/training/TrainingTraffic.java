@@ -24,7 +24,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /**
- * The clients and hosts of the {@link Training}: first {@code proxy} and {@code host}, then applications that behave as
+ * The clients and hosts of the {@link Training}: first the routers' tunnelers, {@code proxy} and {@code host}, then applications that behave as
  * OpenZiti's Go SDK does. They log in by OIDC, dial without a service session, and leave the host's flow control to its
  * router. The nodes' method profiles come from this traffic. Blocks.
  */
@@ -52,7 +52,8 @@ final class TrainingTraffic {
         // This loads most classes while the network starts.
         ProcessLog.start();
         ActorSystem<Void> system = Applications.newSystem();
-        Milestone.READY.await();
+        int routersPort = Integer.parseInt(Milestone.READY.await());
+        useRoutersTunnelers(routersPort);
         useTunnelers();
         ZitiContext host = await(ZitiContext.connect(system, ZitiIdentityFile.read(identity(HOST))));
         await(host.bind(EMBEDDED, BindOptions.DEFAULTS.withOwnFlowControl(false))
@@ -92,6 +93,20 @@ final class TrainingTraffic {
                     exchange(socket, ROUND_TRIPS_PER_ROUND, MESSAGE);
                     exchange(socket, CHUNKS_PER_ROUND, CHUNK);
                 }
+            }
+        }
+    }
+
+    /** A router would otherwise load their classes while its first client waits. */
+    private static void useRoutersTunnelers(int port) throws IOException, InterruptedException {
+        InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+        try (ServerSocket server = new ServerSocket(port + 1, 0, loopback)) {
+            server.setSoTimeout(TIMEOUT_MILLIS);
+            new Thread(() -> serve(server), "echo").start();
+            Milestone.until("the routers' tunnelers", () -> echoes(loopback, port));
+            try (Socket socket = new Socket(loopback, port)) {
+                exchange(socket, ROUND_TRIPS_PER_ROUND, MESSAGE);
+                exchange(socket, CHUNKS_PER_ROUND, CHUNK);
             }
         }
     }
