@@ -1,6 +1,7 @@
 package io.zitipekko.spring;
 
 import io.zitipekko.sdk.socket.ZitiSockets;
+import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
@@ -96,7 +97,7 @@ final class ServiceEndpoint extends Nio2Endpoint {
             } catch (ExecutionException e) {
                 countDownConnection();
                 if (open == server) {
-                    LOG.error("Service '{}' is no longer hosted: {}", service, String.valueOf(e.getCause()));
+                    LOG.error("Service '{}' is no longer hosted: {}", service, Explanation.of(e));
                 }
                 return;
             } catch (InterruptedException e) {

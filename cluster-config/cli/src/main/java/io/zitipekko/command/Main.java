@@ -222,10 +222,9 @@ public final class Main {
         });
         line.setExecutionExceptionHandler((e, command, parsed) -> {
             command.getErr().println("ziti-pekko: " + TerminalText.lines(Explanation.of(e)));
-            if (System.getenv("ZITI_PEKKO_DEBUG") != null) {
-                e.printStackTrace();
-            }
-            return ServiceManager.exitCodeAfter(e);
+            Explanation.traceIfWanted(e);
+            int own = command.getCommandSpec().exitCodeOnExecutionException();
+            return own == CommandLine.ExitCode.SOFTWARE ? ServiceManager.exitCodeAfter(e) : own;
         });
         return line;
     }

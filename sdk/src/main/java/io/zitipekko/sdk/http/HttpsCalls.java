@@ -2,6 +2,7 @@ package io.zitipekko.sdk.http;
 
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.text.Explanation;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -326,7 +327,7 @@ public final class HttpsCalls {
                 || String.valueOf(failure.getMessage()).startsWith("unexpected end of stream")) {
             return "the server closed the connection before the response was complete";
         }
-        String text = failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
+        String text = failure.getMessage() == null ? Explanation.of(failure) : failure.getMessage();
         String why = failure.getCause() == null ? null : failure.getCause().getMessage();
         String all = why == null || text.contains(why) ? text : text + ": " + why;
         return all.substring(0, 1).toLowerCase(Locale.ROOT) + all.substring(1);

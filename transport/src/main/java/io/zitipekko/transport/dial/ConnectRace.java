@@ -6,6 +6,7 @@ import io.zitipekko.transport.eventloop.Watch;
 import io.zitipekko.transport.linux.OwnSockets;
 import io.zitipekko.transport.tcp.TcpSocket;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -222,7 +223,7 @@ final class ConnectRace {
     private static String text(Throwable reason) {
         String message = reason.getMessage();
         if (message == null || message.isEmpty()) {
-            return reason.getClass().getSimpleName();
+            return Explanation.of(reason);
         }
         return message.substring(0, 1).toLowerCase(Locale.ROOT) + message.substring(1);
     }

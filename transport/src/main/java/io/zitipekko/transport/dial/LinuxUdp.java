@@ -53,7 +53,7 @@ final class LinuxUdp {
                             "UDP ports may reply from a different address than the one that was"
                                     + " contacted, because native code cannot be loaded. Bind each port to a"
                                     + " single address: {}",
-                            e.toString());
+                            e.getMessage());
             return false;
         }
     }

@@ -139,7 +139,7 @@ public final class UdpSocket
                 socket.getPort(),
                 datagram.data().size(),
                 AddressText.of(datagram.peer()),
-                reason.toString());
+                Explanation.of(reason));
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class NativeCryptography {
         if (unusable != null) {
             LOG.info(
                     "using the JDK's cryptography, because the native library cannot be loaded: {}",
-                    unusable.toString());
+                    unusable.getMessage());
             return false;
         }
         Provider provider = Corretto.provider();

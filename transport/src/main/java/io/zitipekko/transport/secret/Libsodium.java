@@ -46,7 +46,7 @@ final class Libsodium {
         } catch (IOException | LinkageError e) {
             return "libsodium cannot be loaded, so end-to-end encryption is unavailable. Install it (Alpine:"
                     + " apk add libsodium; Debian: apt install libsodium23; Windows on ARM: use a JDK for x64), or"
-                    + " make the temp folder writable and executable (no 'noexec'): " + e;
+                    + " make the temp folder writable and executable (no 'noexec'): " + e.getMessage();
         }
     }
 

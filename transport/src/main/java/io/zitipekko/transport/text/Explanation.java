@@ -25,7 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,11 @@ public final class Explanation {
 
     /** By name, because a command that only calls the API does not load Pekko. */
     private static final String STREAM_FAILURE = "org.apache.pekko.stream.StreamTcpException";
+
+    private static final Pattern CLASS_NAME =
+            Pattern.compile("(?<![\\w.$])(?:[a-z]\\w*+\\.){2,12}+[A-Z][\\w$]*+(?<=Exception): ");
+
+    private static final AtomicReference<@Nullable Throwable> LAST_TRACED = new AtomicReference<>();
 
     private Explanation() {}
 
@@ -52,7 +59,12 @@ public final class Explanation {
                         .or(() -> firstOf(causes, Explanation::connectionEnd))
                         .orElseGet(() -> message(told))
                 : message(told);
-        return text.strip().replaceAll("\\s*\\R\\s*", " ");
+        return withoutClassNames(text).strip().replaceAll("\\s*\\R\\s*", " ");
+    }
+
+    /** A future or a library that wraps an exception puts the name of its class before the message. */
+    public static String withoutClassNames(String text) {
+        return text.contains("Exception: ") ? CLASS_NAME.matcher(text).replaceAll("") : text;
     }
 
     /** The failure and its causes, without leading wrappers that have no message of their own. */
@@ -187,7 +199,18 @@ public final class Explanation {
         String message = t.getMessage();
         // Messages of the JDK's own checks ("Cannot invoke …", "Index 3 out of bounds …") describe the program, not the
         // problem.
-        return message == null || message.isBlank() || isMistake(t) ? UNEXPECTED : message;
+        if (message != null && !message.isBlank() && !isMistake(t)) {
+            return message;
+        }
+        traceIfWanted(t);
+        return UNEXPECTED;
+    }
+
+    /** With {@code ZITI_PEKKO_DEBUG}, prints the stack trace on standard error, unless that of a cause was just printed. */
+    public static void traceIfWanted(Throwable failure) {
+        if (System.getenv("ZITI_PEKKO_DEBUG") != null && !causes(failure).contains(LAST_TRACED.getAndSet(failure))) {
+            failure.printStackTrace();
+        }
     }
 
     private static boolean isMistake(Throwable t) {

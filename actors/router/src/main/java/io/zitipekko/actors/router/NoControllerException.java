@@ -5,6 +5,9 @@ public final class NoControllerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public NoControllerException(ControllerPreference preference) {
-        super("no controller connected for " + preference);
+        super(
+                preference instanceof ControllerPreference.Only only
+                        ? "controller " + only.controller() + " is not connected"
+                        : "no controller connected");
     }
 }

@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import io.zitipekko.node.logging.LogNames;
 import io.zitipekko.transport.logging.LogField;
+import io.zitipekko.transport.text.Explanation;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,11 +47,14 @@ record LogEntry(
                 fields.put(field.nameKey(), name);
             }
         }
+        String message = String.valueOf(event.getFormattedMessage());
         return new LogEntry(
                 event.getInstant(),
                 event.getLevel(),
                 event.getLoggerName(),
-                String.valueOf(event.getFormattedMessage()),
+                event.getLevel().isGreaterOrEqual(Level.INFO) && event.getThrowableProxy() == null
+                        ? Explanation.withoutClassNames(message)
+                        : message,
                 fields,
                 event.getThrowableProxy());
     }

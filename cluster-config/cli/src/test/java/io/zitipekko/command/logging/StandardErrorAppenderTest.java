@@ -67,6 +67,18 @@ final class StandardErrorAppenderTest {
     }
 
     @Test
+    void onlyDebugLinesShowTheClassOfAWrappedException() {
+        Exception wrapped = new RuntimeException(new IllegalStateException(new IOException("disk full")));
+        Logger log = log(LogFormat.TEXT, false);
+
+        log.warn("cannot write: {}", wrapped.getMessage());
+        log.debug("cannot write: {}", wrapped.getMessage());
+
+        assertThat(lines().get(0)).endsWith(" cannot write: disk full");
+        assertThat(lines().get(1)).contains("java.io.IOException");
+    }
+
+    @Test
     void jsonKeepsAUsersTextAndAnExceptionInOneObject() throws IOException {
         LogLine.info(log(LogFormat.JSON, false))
                 .identityName(HOSTILE)

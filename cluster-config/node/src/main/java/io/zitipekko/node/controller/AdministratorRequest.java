@@ -90,7 +90,9 @@ final class AdministratorRequest {
                 awaitAnswer();
             } catch (IOException e) {
                 throw new NodeException(
-                        "cannot send the request to the running controller through its data directory: " + e, e);
+                        "cannot send the request to the running controller through its data directory: "
+                                + Explanation.of(e),
+                        e);
             }
         });
     }

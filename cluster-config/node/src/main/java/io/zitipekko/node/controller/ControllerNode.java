@@ -205,7 +205,7 @@ public final class ControllerNode {
                         clock));
             } catch (IOException e) {
                 return CompletableFuture.failedFuture(
-                        new NodeException("events." + settings.name() + " cannot be written: " + e, e));
+                        new NodeException("events." + settings.name() + " cannot be written: " + Explanation.of(e), e));
             }
         }
         EntityCountPublisher.start(controller.system(), controller.running().context(), file.events());

@@ -12,6 +12,7 @@ import io.zitipekko.transport.channel.hello.UnderlayInfo;
 import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.eventloop.TicklessScheduler;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -203,7 +204,7 @@ public final class UnderlayGroup implements Channel {
                 return;
             }
             log.error("the handler of channel {} failed", spec.connectionId(), e);
-            close("internal error: " + e);
+            close("internal error: " + Explanation.of(e));
         }
     }
 

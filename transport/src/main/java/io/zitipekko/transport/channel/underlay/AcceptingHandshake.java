@@ -23,6 +23,7 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.refusal.AddressQuota;
 import io.zitipekko.transport.refusal.RefusalLog;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -254,7 +255,7 @@ public final class AcceptingHandshake implements HelloHandshake {
         } catch (RuntimeException e) {
             log.error("no handler for the channel from {}", peer.remote(), e);
             group.open(NO_HANDLER);
-            group.close("internal error: " + e);
+            group.close("internal error: " + Explanation.of(e));
         }
         if (reserved != null) {
             reserve(null);

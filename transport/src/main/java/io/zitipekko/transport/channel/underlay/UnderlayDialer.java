@@ -18,6 +18,7 @@ import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import io.zitipekko.transport.memory.SharedMemory;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +76,7 @@ public final class UnderlayDialer {
                 try {
                     group.open(factory.attach(group));
                 } catch (RuntimeException e) {
-                    group.close("no handler: " + e);
+                    group.close("no handler: " + Explanation.of(e));
                     dialed.completeExceptionally(e);
                     return group;
                 }

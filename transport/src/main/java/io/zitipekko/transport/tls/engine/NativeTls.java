@@ -49,7 +49,8 @@ public final class NativeTls {
             try {
                 return new Library(NativeEngines.load(), "");
             } catch (LinkageError | RuntimeException e) {
-                String fault = "the native TLS library cannot be loaded: " + (e.getCause() == null ? e : e.getCause());
+                String fault = "the native TLS library cannot be loaded: "
+                        + (e.getCause() == null ? e : e.getCause()).getMessage();
                 LoggerFactory.getLogger(NativeTls.class)
                         .info("using the JDK's TLS, without post-quantum key exchange, because {}", fault);
                 return new Library(null, fault);

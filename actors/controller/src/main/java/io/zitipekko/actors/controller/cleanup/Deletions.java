@@ -7,7 +7,7 @@ import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.transport.retry.LogOnce;
-import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -77,11 +77,7 @@ public final class Deletions<M> {
             return true;
         }
         if (warning.isDue()) {
-            context.getLog()
-                    .warn(
-                            "could not write {}, retrying: {}",
-                            what,
-                            Cause.of(failure).toString());
+            context.getLog().warn("could not write {}, retrying: {}", what, Explanation.of(failure));
         }
         retry = context.scheduleOnce(RETRY, context.getSelf(), again);
         return false;

@@ -4,8 +4,7 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.RouteErrorCode;
 import io.zitipekko.transport.control.RouteException;
 import io.zitipekko.transport.dial.DialException;
-import java.net.ConnectException;
-import java.net.SocketException;
+import io.zitipekko.transport.text.Explanation;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
@@ -78,8 +77,6 @@ public final class DialFailures {
         while (t.getCause() != null) {
             t = t.getCause();
         }
-        return t instanceof ConnectException || t instanceof SocketException || t.getMessage() == null
-                ? t.toString()
-                : t.getMessage();
+        return t.getMessage() == null ? Explanation.of(t) : t.getMessage();
     }
 }

@@ -15,6 +15,7 @@ import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -131,8 +132,8 @@ final class EdgeAcceptor implements ChannelAcceptor {
                                 refused(
                                         channel.peer(),
                                         subject(channel),
-                                        "authentication failed: " + failure.getMessage());
-                                channel.close("authentication failed: " + failure.getMessage());
+                                        "authentication failed: " + Explanation.of(failure));
+                                channel.close("authentication failed: " + Explanation.of(failure));
                             } else if (session.isEmpty()) {
                                 String reason = "its token is unknown, revoked or expired, or its certificate has"
                                         + " expired or does not belong to its API session (if all clients are"

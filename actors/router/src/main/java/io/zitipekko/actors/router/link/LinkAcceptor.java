@@ -17,6 +17,7 @@ import io.zitipekko.transport.link.LinkHeaders;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.refusal.RefusalLimiter;
+import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -78,7 +79,7 @@ public final class LinkAcceptor implements ChannelAcceptor {
     private CompletionStage<HelloAnswer> verified(HelloAnswer accepted, Hello hello, TlsPeer peer) {
         return verifier.verify(claimed(hello), leaf(peer))
                 .handle((refusal, failure) -> failure != null
-                        ? new HelloAnswer.Drop("it cannot be verified: " + failure.getMessage())
+                        ? new HelloAnswer.Drop("it cannot be verified: " + Explanation.of(failure))
                         : refusal.<HelloAnswer>map(HelloAnswer.Drop::new).orElse(accepted));
     }
 
@@ -143,7 +144,7 @@ public final class LinkAcceptor implements ChannelAcceptor {
                                 more)));
         verifier.verify(claimed, leaf(channel.peer())).whenComplete((refusal, failure) -> {
             if (failure != null) {
-                refuse(channel, hello, claimed, "it cannot be verified: " + failure.getMessage());
+                refuse(channel, hello, claimed, "it cannot be verified: " + Explanation.of(failure));
             } else if (refusal.isPresent()) {
                 refuse(channel, hello, claimed, refusal.get());
             } else {

@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.WaitingEvents;
 import io.zitipekko.transport.retry.LogOnce;
+import io.zitipekko.transport.text.Explanation;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -142,7 +143,7 @@ public final class EventOutput implements AutoCloseable {
 
     private void failed(Exception cause) {
         if (failure.isDue()) {
-            LOG.error("events.{} cannot be written, so events are dropped: {}", settings.name(), cause.toString());
+            LOG.error("events.{} cannot be written, so events are dropped: {}", settings.name(), Explanation.of(cause));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.event.output;
 
+import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -149,7 +150,7 @@ final class RotatingFile implements EventLines {
             LOG.warn("{} was deleted or moved: starting a new file", path);
             fullAt = maxBytes;
         } catch (IOException e) {
-            LOG.warn("cannot rotate {}, so it will grow beyond its size limit: {}", path, e.toString());
+            LOG.warn("cannot rotate {}, so it will grow beyond its size limit: {}", path, Explanation.of(e));
             fullAt = size + maxBytes;
         }
         // If the file cannot be opened now, the next line opens it.
@@ -178,7 +179,7 @@ final class RotatingFile implements EventLines {
             }
             fresh.setPermissions(former.permissions());
         } catch (IOException e) {
-            LOG.warn("could not copy the group and mode of the rotated file to {}: {}", path, e.toString());
+            LOG.warn("could not copy the group and mode of the rotated file to {}: {}", path, Explanation.of(e));
         }
     }
 
@@ -190,7 +191,7 @@ final class RotatingFile implements EventLines {
                 Files.deleteIfExists(old);
             }
         } catch (IOException e) {
-            LOG.warn("could not delete old rotated files of {}: {}", path, e.toString());
+            LOG.warn("could not delete old rotated files of {}: {}", path, Explanation.of(e));
         }
     }
 

@@ -35,6 +35,7 @@ import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.text.Explanation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -134,7 +135,7 @@ public final class ModelCodec {
             }
             return entity;
         } catch (RuntimeException e) {
-            throw new IOException("stored data: not a valid " + type + ": " + e, e);
+            throw new IOException("stored data: not a valid " + type + ": " + Explanation.of(e), e);
         }
     }
 
@@ -232,7 +233,7 @@ public final class ModelCodec {
         } catch (RuntimeException e) {
             // The constructors of records refuse invalid values. The bytes are then damaged or come from another
             // program.
-            throw new IOException("stored data: not a change set: " + e, e);
+            throw new IOException("stored data: not a change set: " + Explanation.of(e), e);
         }
     }
 

@@ -6,6 +6,7 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.actors.model.view.ModelState;
+import io.zitipekko.transport.text.Explanation;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -174,7 +175,9 @@ public final class SnapshotFile {
             return new Replica.Image(ModelState.begin(timelineId).restored(index, facts), calls, checksum);
         } catch (RuntimeException e) {
             // Two entities have one id, or one lacks a field by which it is looked up.
-            throw new IOException("snapshot " + file + " is corrupt: its entities do not form a valid model: " + e, e);
+            throw new IOException(
+                    "snapshot " + file + " is corrupt: its entities do not form a valid model: " + Explanation.of(e),
+                    e);
         }
     }
 

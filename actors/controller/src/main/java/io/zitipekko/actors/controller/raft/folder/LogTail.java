@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.raft.folder;
 
 import io.zitipekko.actors.controller.raft.RaftLogException;
+import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -47,7 +48,8 @@ public final class LogTail {
                 repairSegment(segment);
             }
         } catch (IOException e) {
-            throw new RaftLogException("Raft log '" + segments + "' cannot be read (" + e + "): check the disk", e);
+            throw new RaftLogException(
+                    "Raft log '" + segments + "' cannot be read (" + Explanation.of(e) + "): check the disk", e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.raft.folder;
 
 import io.zitipekko.actors.controller.raft.RaftLogException;
+import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -220,7 +221,7 @@ public final class NetworkMarker {
         try {
             write();
         } catch (IOException e) {
-            throw new RaftLogException("data directory '" + folder + "' cannot be written: " + e, e);
+            throw new RaftLogException("data directory '" + folder + "' cannot be written: " + Explanation.of(e), e);
         }
     }
 

@@ -267,7 +267,7 @@ final class Membership {
         try {
             return CompactForm.read(Answer.class, body);
         } catch (IOException e) {
-            return new Answer(ModelException.Kind.INVALID, "unreadable response from the leader: " + e);
+            return new Answer(ModelException.Kind.INVALID, "unreadable response from the leader: " + Explanation.of(e));
         }
     }
 

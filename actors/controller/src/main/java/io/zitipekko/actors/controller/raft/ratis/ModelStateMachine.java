@@ -268,7 +268,7 @@ final class ModelStateMachine extends BaseStateMachine {
                     "could not write the Raft snapshot at index {} ({}): the Raft log will grow until a"
                             + " snapshot succeeds",
                     at.getIndex(),
-                    e.toString());
+                    Explanation.of(e));
         } finally {
             writing = false;
         }
