@@ -61,8 +61,10 @@ archived() { # FOLDER NAME...: an archive with the same bytes for the same files
 # The libraries of the system that a program loads, but for those of the C library.
 libraries() { ldd "$@" 2>/dev/null | sed -n 's/.*=> \(\/.*\) (0x.*/\1/p' | sort -u; }
 
-# The newest version of the C library that a function of these programs came with.
-c_library() { find "$1" -name '*.so' -exec grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -uV | tail -n 1 | sed 's/GLIBC_//'; }
+# The oldest C library that a package runs with: the newest version that a function of its runtime, or of the jars' native libraries, came with.
+c_library() { # TREE
+  find "$1"/{runtime,lib} \( -name '*.so' -o -name '*.jar' \) -exec env LC_ALL=C grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -uV | tail -n 1 | sed 's/GLIBC_//'
+}
 
 . "$packaging/jvm-options.sh"
 . "$packaging/training.sh"

@@ -27,9 +27,14 @@ jvm_options() { # JAVA-VERSION ROLE
   [ "$1" -lt 23 ] || add --sun-misc-unsafe-memory-access=allow
   # A start without the archive is slower, and has nothing to report.
   if [ "$1" -lt 25 ]; then add -Xlog:cds=off -Xlog:cds+dynamic=off; else add '-Xlog:aot*=off'; fi
+  # Machine code in an archive fits only the CPU that made it, and the JVM does not check that (JDK-8388703).
+  [ "$1" -lt 25 ] || add -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching
 }
 
 add() { options="$options $*"; }
+
+# Sets 'users_options' to all that the JVM gets beside ours.
+find_users_options() { users_options=" ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-} ${ZITI_PEKKO_JAVA_OPTS:-}"; }
 
 # The JIT's options. The training run uses them, too.
 add_compiler_options() { # JAVA-VERSION ROLE
@@ -55,7 +60,8 @@ add_memory_options() { # JAVA-VERSION ROLE
   choose_heap "$2"
   add "-Xmx$heap"
   # The JVM refuses to start with two collectors.
-  case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${ZITI_PEKKO_JAVA_OPTS:-}" in
+  find_users_options
+  case $users_options in
     *+UseParallelGC* | *+UseZGC* | *+UseShenandoahGC* | *+UseEpsilonGC*) collector=other ;;
     *+UseSerialGC*) collector=serial ;;
     *+UseG1GC*) collector=g1 ;;
@@ -151,9 +157,23 @@ choose_archive_option() { # make|use JAVA-VERSION FILE
     use0) archive_option=-XX:SharedArchiveFile=$3 ;;
     use1) archive_option=-XX:AOTCache=$3 ;;
   esac
+  # The JVM refuses to start with an archive beside these. A file of options may have one of them.
+  find_users_options
+  case $1$users_options in
+    use*-Xshare* | use*-XX:Shared[AC]* | use*-XX:AOT[CM]* | use*-XX:ArchiveClassesAtExit* | use*-XX:DumpLoadedClassList* | use*+AutoCreateSharedArchive* \
+      | use*+RecordDynamicDumpInfo* | use*-XX:VMOptionsFile* | use*' @'*) archive_option= ;;
+  esac
 }
 
+# Prints what an archive must have been made for. Java 25 before 25.0.4 would run the archived classes of a jar that has changed (JDK-8377932).
+list_jars() ( # FOLDER
+  # shellcheck disable=SC2030 # For the order of the names.
+  LC_ALL=C
+  cd "$1" && { stat -Lc '%s %Y %n' ./*.jar || stat -Lf '%z %m %N' ./*.jar || true; } 2>/dev/null
+)
+
 # Where no locale is set (containers, cron, 'su -'), the JVM would lose every letter of an argument or a path that is not ASCII.
+# shellcheck disable=SC2031
 set_locale() {
   case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
     C.UTF-8) ;;

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs the program with the Java runtime of this package. Needs nothing but a shell.
+# Runs the program with the Java runtime of this package. Needs only a shell and the commands of coreutils.
 set -eu
 java=@java@
 typed=$0
@@ -14,12 +14,18 @@ done
 home=$(cd "${program%/*}/.." && pwd -P)
 # shellcheck source=jvm-options.sh
 . "$home/lib/jvm-options.sh"
+starter=
+if [ "${1:-}" = exec ]; then
+  # shellcheck source=caller.sh
+  . "$home/lib/caller.sh"
+  remember_caller "$home"
+fi
 set_locale
 
 # Before Java 25 a class archive is valid for jars with the paths that they had when it was made. By this descriptor they have the same paths
-# wherever the package lies.
+# wherever the package lies, unless the caller uses it.
 lib=$home/lib
-if [ $java -lt 25 ] && [ -d /proc/self/fd ]; then
+if [ $java -lt 25 ] && [ -d /proc/self/fd ] && [ ! -e /proc/self/fd/9 ]; then
   exec 9<"$lib"
   lib=/proc/self/fd/9
 fi
@@ -30,7 +36,9 @@ done <"$home/lib/classpath"
 choose_role "$@"
 jvm_options $java "$role"
 archive_option=
-[ ! -f "$home/lib/$role.jsa" ] || choose_archive_option use $java "$home/lib/$role.jsa"
+if [ -f "$home/lib/$role.jsa" ] && [ "$(list_jars "$home/lib")" = "$(cat "$home/lib/archived-jars" 2>/dev/null || echo none)" ]; then
+  choose_archive_option use $java "$home/lib/$role.jsa"
+fi
 # shellcheck disable=SC2086
-exec "$home/runtime/bin/java" $options "-Dziti.program=$typed" "-Dziti.launcher=$home/bin/@name@" ${archive_option:+"$archive_option"} \
+exec $starter "$home/runtime/bin/java" $options ${starter:+-Xrs} "-Dziti.program=$typed" "-Dziti.launcher=$home/bin/@name@" ${archive_option:+"$archive_option"} \
   ${ZITI_PEKKO_JAVA_OPTS:-} -cp "$classpath" @main@ "$@"

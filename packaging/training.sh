@@ -12,7 +12,7 @@ train() ( # JAVA JAVA-VERSION CLASS-PATH FOLDER
   trap 'exit 143' TERM
   cd "$home" || exit
   # Nothing of the user's may reach this network, or be changed by it.
-  unset "${!ZITI_@}" "${!OTEL_@}" {http,https,all}_proxy {HTTP,HTTPS,ALL}_PROXY NOTIFY_SOCKET
+  unset "${!ZITI_@}" "${!OTEL_@}" {http,https,all}_proxy {HTTP,HTTPS,ALL}_PROXY NOTIFY_SOCKET JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   export ZITI_PEKKO_HEAP=512m
   # Relative paths, because the JVM passes its options on in a list that is separated by spaces.
   local run=(-XX:-UsePerfData -Djava.io.tmpdir=. -Djna.tmpdir=. -cp "$classpath" io.zitipekko.command.training.Training)

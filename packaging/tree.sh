@@ -6,27 +6,27 @@ make_tree() {
   mkdir -p "$tree/bin" "$tree/lib"
   filled "$packaging/launcher.sh" >"$tree/bin/$name"
   chmod 755 "$tree/bin/$name"
-  cp "$packaging/jvm-options.sh" "$distribution"/lib/*.jar "$tree/lib"
-  "$jdk/bin/java" "$packaging/ForeignLibraries.java" "$platform" "$tree/lib"
+  cp "$packaging"/{jvm-options,caller}.sh "$tree/lib"
+  make_runtime &
+  local runtime=$! asm=("$distribution"/lib/asm-[0-9]*.jar)
+  "$jdk/bin/java" -XX:TieredStopAtLevel=1 -cp "${asm[0]}" "$packaging/PackagedJars.java" "$platform" "$distribution/lib" "$tree/lib"
   (cd "$tree/lib" && printf '%s\n' *.jar | LC_ALL=C sort) >"$tree/lib/classpath"
   # Not the distribution's file: a commit that changes only docs or scripts causes no new build.
   "$packaging/commit.sh" >"$tree/lib/commit"
   cp -R "$root"/{LICENSE,NOTICE,{README,CHANGELOG,SECURITY,CONTRIBUTING}.md,docs} "$distribution/THIRD-PARTY.txt" "$tree"
-  make_runtime
   make_manual
+  wait $runtime
   cp -R "$packaging/grafana" "$packaging/prometheus" "$tree/share"
   aged "$tree"
   make_class_archives
 }
 
 make_runtime() {
-  local compress=zip-6
-  [ "$java_version" -ge 21 ] || compress=2
   # .ci/runtime-modules compares this list with what the jars use.
   # Nobody names the last ones in code: they bring elliptic curves, sockets' options, more character sets, and the means to look into a running node.
   "$jdk/bin/jlink" --add-modules java.base,java.instrument,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver \
     --add-modules jdk.unsupported,jdk.crypto.ec,jdk.net,jdk.management,jdk.charsets,jdk.zipfs,jdk.jfr,jdk.jcmd \
-    --strip-java-debug-attributes --no-header-files --no-man-pages --compress="$compress" --output "$tree/runtime"
+    --strip-java-debug-attributes --no-header-files --no-man-pages --output "$tree/runtime"
   # From Java 25 on each archive has the classes of the JDK and of the program.
   [ "$java_version" -ge 25 ] || "$tree/runtime/bin/java" -Xshare:dump -Xlog:disable -Xlog:all=error:stderr >/dev/null
 }
@@ -45,8 +45,9 @@ make_class_archives() {
   for try in 1 2; do
     # shellcheck disable=SC2094 # A folder.
     if TMPDIR=$work train "$tree/runtime/bin/java" "$java_version" "$classpath" "$tree/lib" 9<"$tree/lib"; then
+      list_jars "$tree/lib" >"$tree/lib/archived-jars"
       chmod 644 "$tree"/lib/*.jsa
-      touch -d "@$epoch" "$tree"/lib/*.jsa "$tree/lib"
+      touch -d "@$epoch" "$tree"/lib/{*.jsa,archived-jars} "$tree/lib"
       return
     fi
     say "try $try failed"

@@ -86,7 +86,7 @@ make_system() {
   shell=$(readlink -f /bin/sh)
   mkdir -p "$system"/{bin,etc/ssl/certs,usr/lib/locale,proc,dev,sys} "$system$program"
   cp "$shell" "$system/bin/sh"
-  for command in cat cp gzip ls mkdir mv rm sed sleep tar; do cp -L "$(command -v "$command")" "$system/bin"; done
+  for command in cat cp gzip ls mkdir mv rm sed sleep stat tar; do cp -L "$(command -v "$command")" "$system/bin"; done
   # For a tunneler that intercepts. nft reads the names of protocols from a file.
   for command in nft ip setsid; do
     if library=$(PATH=$PATH:/usr/sbin:/sbin command -v "$command"); then

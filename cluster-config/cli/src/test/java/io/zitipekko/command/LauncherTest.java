@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +117,22 @@ class LauncherTest {
         assertThat(folder.resolve("tmp")).isEmptyDirectory();
     }
 
-    private Process start() throws IOException {
+    @Test
+    void anArchiveOfOtherJarsIsNotUsed() throws Exception {
+        Path jar = Files.createDirectories(folder.resolve("tree/cluster-config/cli/target/dist/lib"))
+                .resolve("a.jar");
+        Files.createFile(jar.resolveSibling("../complete"));
+        Files.writeString(jar, "new");
+        assertThat(start().waitFor()).isZero();
+
+        Files.setLastModifiedTime(Files.writeString(jar, "old"), FileTime.fromMillis(0));
+
+        assertThat(start("ZITI_PEKKO_NO_BUILD").waitFor()).isZero();
+        assertThat(start("ZITI_PEKKO_NO_TRAINING").waitFor()).isZero();
+        assertThat(Files.readAllLines(folder.resolve("calls"))).containsExactly("archive", "quick", "slow", "slow");
+    }
+
+    private Process start(String... switches) throws IOException {
         ProcessBuilder start = new ProcessBuilder(
                         "bash", folder.resolve("tree/ziti-pekko").toString(), "version")
                 .redirectErrorStream(true)
@@ -128,6 +144,8 @@ class LauncherTest {
                         "JAVA_HOME", folder.resolve("jdk").toString(),
                         "PATH", folder + ":" + System.getenv("PATH")));
         start.environment().remove("ZITI_PEKKO_NO_BUILD");
+        start.environment().remove("ZITI_PEKKO_NO_TRAINING");
+        List.of(switches).forEach(name -> start.environment().put(name, "1"));
         return start.start();
     }
 }

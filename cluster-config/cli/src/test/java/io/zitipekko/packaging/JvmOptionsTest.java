@@ -93,4 +93,18 @@ class JvmOptionsTest {
                         " ", options.stream().filter(one -> one.endsWith("GC")).toList()))
                 .isEqualTo(collector);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_TOOL_OPTIONS,    -Xshare:off,                 ''",
+        "_JAVA_OPTIONS,        -XX:SharedArchiveFile=a.jsa, ''",
+        "JDK_JAVA_OPTIONS,     @options,                    ''",
+        "ZITI_PEKKO_JAVA_OPTS, -Xshare:auto,                ''",
+        "ZITI_PEKKO_JAVA_OPTS, -XX:AOTMode=record,          ''",
+        "ZITI_PEKKO_JAVA_OPTS, -Dmail=a@b,                  -XX:AOTCache=ours"
+    })
+    void theUsersOwnClassSharingReplacesTheArchive(String variable, String option, String archive) throws Exception {
+        assertThat(inPlainShell(variable + "=" + option + "; choose_archive_option use 25 ours; echo $archive_option"))
+                .isEqualTo(archive);
+    }
 }

@@ -3,10 +3,10 @@ package io.zitipekko.command.tunnel;
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.intercept.SandboxedCommand;
+import io.zitipekko.actors.tunneler.sandbox.CommandExit;
 import io.zitipekko.actors.tunneler.sandbox.Job;
-import io.zitipekko.actors.tunneler.sandbox.Sandbox;
+import io.zitipekko.actors.tunneler.sandbox.SignalRelay;
 import io.zitipekko.command.CommandFailure;
-import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -16,9 +16,7 @@ import io.zitipekko.node.tunnel.SdkOverlay;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.transport.identity.IdentityConfig;
-import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,15 +40,13 @@ import picocli.CommandLine.Parameters;
         description = "Run one command that reaches an identity's services and nothing else. Needs Linux, but not root."
                 + " The exit code is the command's, or 125 if it could not be set up.",
         modelTransformer = ExecCommand.OptionsFirst.class,
-        exitCodeOnInvalidInput = ExecCommand.OWN_FAILURE)
+        exitCodeOnInvalidInput = ExecCommand.OWN_FAILURE,
+        exitCodeOnExecutionException = ExecCommand.OWN_FAILURE)
 public final class ExecCommand implements Callable<Integer> {
     /** As in {@code env} and {@code docker run}. */
     static final int OWN_FAILURE = 125;
 
     private static final int SERVICES_TIMEOUT_SECONDS = 30;
-    private static final int SIGHUP = 1;
-    private static final int SIGINT = 2;
-    private static final int SIGTERM = 15;
 
     @Option(
             names = {"-i", "--identity"},
@@ -80,16 +76,11 @@ public final class ExecCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        try {
-            return run();
-        } catch (IOException | RuntimeException e) {
-            System.err.println("ziti-pekko: " + TerminalText.lines(Explanation.of(e)));
-            return OWN_FAILURE;
-        }
+    public Integer call() throws IOException {
+        return run(new SignalRelay()).repeat();
     }
 
-    private int run() throws IOException {
+    private CommandExit run(SignalRelay signals) throws IOException {
         if (identity.toString().isEmpty()) {
             identity = UpIdentity.file();
             // The directory may also hold an earlier key.
@@ -106,7 +97,7 @@ public final class ExecCommand implements Callable<Integer> {
             try (SandboxedCommand sandbox = new SandboxedCommand(system, engine.dials(), job)) {
                 Foreground.await(ziti);
                 awaitServices(engine);
-                forwardSignals(sandbox);
+                signals.forwardTo(sandbox::signal);
                 return Foreground.await(sandbox.run());
             }
         } finally {
@@ -150,19 +141,5 @@ public final class ExecCommand implements Callable<Integer> {
             throw new CommandFailure(
                     "no controller has listed the identity's services within " + SERVICES_TIMEOUT_SECONDS + " s");
         }
-    }
-
-    private static void forwardSignals(SandboxedCommand sandbox) {
-        Signals.on("TERM", () -> sandbox.signal(SIGTERM));
-        Signals.on("HUP", () -> sandbox.signal(SIGHUP));
-        Signals.on("INT", () -> {
-            try {
-                if (!Sandbox.isInForeground()) {
-                    sandbox.signal(SIGINT);
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
     }
 }

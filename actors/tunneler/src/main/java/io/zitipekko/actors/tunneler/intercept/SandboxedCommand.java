@@ -9,6 +9,7 @@ import io.zitipekko.actors.tunneler.overlay.Circuit;
 import io.zitipekko.actors.tunneler.overlay.Client;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
 import io.zitipekko.actors.tunneler.port.PortSettings;
+import io.zitipekko.actors.tunneler.sandbox.CommandExit;
 import io.zitipekko.actors.tunneler.sandbox.Job;
 import io.zitipekko.actors.tunneler.sandbox.Sandbox;
 import java.io.IOException;
@@ -86,8 +87,8 @@ public final class SandboxedCommand implements AutoCloseable {
         return sent.thenRun(() -> sending.remove(circuit));
     }
 
-    /** Starts the command. Returns its exit code as a shell has it, once its last data is on the way. */
-    public CompletionStage<Integer> run() {
+    /** Starts the command. Tells how it has ended, once its last data is on the way. */
+    public CompletionStage<CommandExit> run() {
         return sandbox.run().thenCompose(code -> moment().thenCompose(waited -> sending.isEmpty()
                         ? CompletableFuture.<Void>completedFuture(null)
                         : CompletableFuture.allOf(sending.values().toArray(CompletableFuture<?>[]::new))

@@ -6,20 +6,20 @@ import com.sun.jna.Memory;
 import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
 import io.zitipekko.transport.linux.LibC;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes all capabilities from the calling thread and its future children, and closes by seccomp the ways out that
+ * Takes the capabilities from the calling thread and its future children, and closes by seccomp the ways out that
  * namespaces leave open: Unix sockets with a path, sockets to a hypervisor, the kernel's keyrings, and typing into the
  * user's terminal. Where {@link Landlock} guards Unix sockets, the command may have its own.
  */
 final class Confinement {
     private static final int PR_SET_DUMPABLE = 4;
     private static final int PR_SET_SECCOMP = 22;
-    private static final int PR_SET_SECUREBITS = 28;
+    private static final int PR_CAPBSET_DROP = 24;
     private static final int PR_SET_NO_NEW_PRIVS = 38;
-    private static final int SECBIT_NOROOT_AND_LOCKED = 3;
     private static final int CAPABILITY_VERSION_3 = 0x20080522;
     private static final int SECCOMP_MODE_FILTER = 2;
 
@@ -57,13 +57,21 @@ final class Confinement {
 
     private Confinement() {}
 
-    /** @param outside the address of a Unix socket that the command must not reach */
-    static void enter(byte[] outside) {
+    /**
+     * @param outside the address of a Unix socket that the command must not reach
+     * @param kept the capabilities that root keeps
+     */
+    static void enter(byte[] outside, long kept) throws IOException {
+        long bounding = OwnProcess.mask("CapBnd");
+        for (int capability = 0; capability < Long.SIZE; capability++) {
+            if ((bounding & ~kept & 1L << capability) != 0) {
+                prctl(PR_CAPBSET_DROP, capability, 0, 0, 0);
+            }
+        }
         // The other threads keep their capabilities, so the command must not be able to debug this process.
         prctl(PR_SET_DUMPABLE, 0, 0, 0, 0);
-        prctl(PR_SET_SECUREBITS, SECBIT_NOROOT_AND_LOCKED, 0, 0, 0);
         prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-        SystemCalls.capset(new int[] {CAPABILITY_VERSION_3, 0}, new int[6]);
+        SystemCalls.capset(new int[] {CAPABILITY_VERSION_3, 0}, new int[] {(int) kept, (int) kept, 0, 0, 0, 0});
         long[] filter = filter(Landlock.enter(outside)).stream()
                 .mapToLong(Long::longValue)
                 .toArray();

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.tunneler.sandbox;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.sun.jna.Native;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException.Missing;
@@ -8,80 +10,129 @@ import io.zitipekko.actors.tunneler.tproxy.TransparentSockets;
 import io.zitipekko.transport.linux.LibC;
 import java.io.File;
 import java.io.IOException;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Starts {@link SandboxInit} in new namespaces. A JVM has threads, so it cannot enter a user namespace by itself. */
-final class Launcher {
-    private static final List<String> NAMESPACES = List.of(
-            "--user",
-            "--map-current-user",
-            "--keep-caps",
-            "--net",
-            "--ipc",
-            "--mount",
-            "--pid",
-            "--fork",
-            "--kill-child",
-            "--mount-proc");
-    private static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS");
+final class Launcher implements AutoCloseable {
+    private static final List<String> NAMESPACES =
+            List.of("--net", "--ipc", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc");
+    /** What the JVM of {@link SandboxInit} needs of this process's environment. */
+    private static final String OWN_VARIABLES = "(?s)(LC_ALL|LC_CTYPE|LANG|LOCPATH|LD_LIBRARY_PATH)=.*";
 
-    private final Program unshare;
+    private final UserNamespace users;
 
     /** Fails if a program is missing, or if this user may not create the namespaces. */
     Launcher() throws IOException {
-        unshare = Program.require("unshare", "util-linux", Missing.UNSHARE);
+        Program unshare = Program.require("unshare", "util-linux", Missing.UNSHARE);
         Program.nft();
         Program.ip();
         try {
-            unshare.run(
-                    "",
-                    Stream.concat(NAMESPACES.stream(), Stream.of("/bin/sh", "-c", ":"))
-                            .toArray(String[]::new));
+            users = UserNamespace.create(unshare);
         } catch (IOException e) {
-            throw String.valueOf(e.getMessage()).contains("unrecognized option")
-                    ? new InterceptionUnavailableException(
-                            Missing.UNSHARE, "the program 'unshare' is too old: install util-linux 2.35 or newer")
-                    : new InterceptionUnavailableException(
-                            Missing.USER_NAMESPACES,
-                            "this user may not create namespaces (" + e.getMessage() + "). Check the sysctls"
-                                    + " user.max_user_namespaces (above 0), kernel.unprivileged_userns_clone (1) and,"
-                                    + " on Ubuntu, kernel.apparmor_restrict_unprivileged_userns (0). A Docker container"
-                                    + " needs --security-opt with seccomp=unconfined, apparmor=unconfined and"
-                                    + " systempaths=unconfined");
+            throw unavailable(e);
+        }
+        List<String> trial = unshare(List.of("/bin/sh", "-c", ":"));
+        try {
+            new Program(Path.of(trial.remove(0))).run("", trial.toArray(String[]::new));
+        } catch (IOException e) {
+            users.close();
+            throw unavailable(e);
         }
     }
 
-    Process start(Job job, Path folder, boolean terminal) throws IOException {
-        List<String> command = new ArrayList<>(List.of(unshare.file().toString()));
+    private static InterceptionUnavailableException unavailable(IOException e) {
+        return String.valueOf(e.getMessage()).contains("unrecognized option")
+                ? new InterceptionUnavailableException(
+                        Missing.UNSHARE, "the program 'unshare' is too old: install util-linux 2.35 or newer")
+                : new InterceptionUnavailableException(
+                        Missing.USER_NAMESPACES,
+                        "this user may not create namespaces (" + e.getMessage() + "). Check the sysctls"
+                                + " user.max_user_namespaces (above 0), kernel.unprivileged_userns_clone (1) and,"
+                                + " on Ubuntu, kernel.apparmor_restrict_unprivileged_userns (0). A Docker container"
+                                + " needs --security-opt with seccomp=unconfined, apparmor=unconfined and"
+                                + " systempaths=unconfined");
+    }
+
+    private List<String> unshare(List<String> program) {
+        List<String> command = new ArrayList<>(users.command());
         command.addAll(NAMESPACES);
-        command.addAll(jvm());
-        command.add(folder.toString());
-        command.add(Boolean.toString(TransparentSockets.isJvmDualStack()));
-        command.add(Boolean.toString(terminal));
-        command.addAll(hidden(job));
-        command.add("--");
-        command.addAll(job.command());
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        Map<String, String> environment = builder.environment();
-        job.hiddenVariables().forEach(environment::remove);
-        for (String name : JVM_VARIABLES) {
-            String value = environment.remove(name);
-            if (value != null) {
-                environment.put(SandboxInit.SET_ASIDE + name, value);
+        command.addAll(program);
+        return command;
+    }
+
+    /** Writes the stand-ins into the folder. */
+    Plan plan(Job job, Path folder) throws IOException {
+        Map<Path, String> standIns = StandIns.of(OwnProcess.user() == 0);
+        Caller caller = Caller.ofThisProcess();
+        List<Integer> descriptors = new ArrayList<>();
+        for (int descriptor : caller.descriptors()) {
+            if (descriptor <= 2 || !uncovers(Path.of("/proc/self/fd/" + descriptor), job)) {
+                descriptors.add(descriptor);
             }
         }
-        return builder.start();
+        Plan plan = new Plan(
+                folder,
+                TransparentSockets.isJvmDualStack(),
+                OwnProcess.hasTerminal(),
+                users.capabilities(),
+                new Caller(caller.blocked(), caller.ignored(), caller.openFiles(), descriptors),
+                standIns.keySet().stream().map(Path::toString).toList(),
+                hidden(job));
+        int index = 0;
+        for (String content : standIns.values()) {
+            Path file = Files.writeString(plan.standIn(index++), content, ISO_8859_1);
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r--r--"));
+        }
+        return plan;
+    }
+
+    /** From a directory that was opened outside, all paths lead past the sandbox's mounts. */
+    private static boolean uncovers(Path descriptor, Job job) throws IOException {
+        for (Path hidden : job.hiddenPaths()) {
+            if (Files.isSameFile(descriptor, hidden)) {
+                return true;
+            }
+        }
+        return Files.isDirectory(descriptor);
+    }
+
+    ProcessHandle start(Job job, Plan plan) throws IOException {
+        List<String> command = new ArrayList<>();
+        Stream.concat(unshare(jvm()).stream(), plan.arguments().stream())
+                .forEach(word -> command.add(Caller.raw(word)));
+        command.addAll(Caller.rawArguments(job.command()));
+        List<String> environment = new ArrayList<>(List.of("_JAVA_SR_SIGNUM=" + SandboxInit.SIGNAL_OF_THE_JVM));
+        Caller.rawStrings("environ").stream()
+                .filter(variable -> variable.matches(OWN_VARIABLES))
+                .forEach(environment::add);
+        for (String variable : Caller.environment()) {
+            if (!job.hiddenVariables().contains(variable.split("=", 2)[0])) {
+                environment.add(SandboxInit.SET_ASIDE + variable);
+            }
+            // The C library searches the command there.
+            if (variable.startsWith("PATH=")) {
+                environment.add(variable);
+            }
+        }
+        Caller state = new Caller(SandboxInit.BLOCKED, 0, -1, plan.caller().descriptors());
+        return ProcessHandle.of(new Spawn(environment, state, false).start(command))
+                .orElseThrow();
     }
 
     /** The innermost first, because a hidden folder has nothing left to hide. */
     private static List<String> hidden(Job job) throws IOException {
-        Path workingDirectory = Path.of("").toRealPath();
+        Path workingDirectory = Path.of("/proc/self/cwd").toRealPath();
         List<Path> paths = new ArrayList<>();
         for (Path path : job.hiddenPaths()) {
             Path real = path.toRealPath();
@@ -106,7 +157,7 @@ final class Launcher {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
                 "-XX:+DisableAttachMechanism",
-                // Process 1 ignores the signals for which it has no handler, such as those of the terminal.
+                // The signals stay blocked.
                 "-Xrs",
                 "-Djna.nosys=true",
                 // Spares JNA a run of ldconfig.
@@ -125,15 +176,22 @@ final class Launcher {
         return jvm;
     }
 
+    /** The jar or folder of a class. One from a class archive has no code source. */
     private static String home(Class<?> type) throws IOException {
+        String name = type.getName().replace('.', '/') + ".class";
+        URL resource = Objects.requireNonNull(type.getResource("/" + name));
         try {
-            return Path.of(type.getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .toString();
+            Path home = resource.openConnection() instanceof JarURLConnection jar
+                    ? Path.of(jar.getJarFileURL().toURI())
+                    : Path.of(Path.of(resource.toURI()).toString().replace(name, ""));
+            return home.toRealPath().toString();
         } catch (URISyntaxException e) {
             throw new IOException(e);
         }
+    }
+
+    @Override
+    public void close() {
+        users.close();
     }
 }

@@ -1,14 +1,16 @@
 package io.zitipekko.actors.tunneler.sandbox;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.jna.LastErrorException;
+import com.sun.jna.Native;
 import io.zitipekko.actors.tunneler.tproxy.IpFamily;
 import io.zitipekko.actors.tunneler.tproxy.Preflight;
 import io.zitipekko.actors.tunneler.tproxy.TransparentListeners;
 import io.zitipekko.actors.tunneler.tproxy.TransparentListeners.Sinks;
 import io.zitipekko.actors.tunneler.tproxy.TransparentSockets;
 import io.zitipekko.transport.linux.Descriptors;
+import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.SocketMessage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,13 +26,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A command in its own user, network, mount, IPC and PID namespaces. It has this process's user, working directory,
- * environment and standard streams. All its TCP and UDP traffic arrives at the sinks, which must refuse what belongs to
+ * A command in its own user, network, mount, IPC and PID namespaces. It has this process's user and working directory,
+ * and all that its {@link Caller} gave it. All its TCP and UDP traffic arrives at the sinks, which must refuse what belongs to
  * no service. Only its loopback addresses are its own. It and all its children end with this process.
  *
  * <p>It reaches no Unix socket of another program, and sees no other process. It can read and write all files
@@ -39,16 +42,15 @@ import org.slf4j.LoggerFactory;
 public final class Sandbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sandbox.class);
 
-    // Fields of /proc/self/stat, counted from the one after the program's name.
-    private static final int PROCESS_GROUP = 2;
-    private static final int TERMINAL = 4;
-    private static final int FOREGROUND_GROUP = 5;
+    private static final int ESRCH = 3;
+    private static final int SIG_BLOCK = 0;
+    private static final int SIGTTOU = 22;
 
-    private final Process process;
+    private final ProcessHandle process;
     private final SocketChannel init;
     private final TransparentListeners listeners;
 
-    private Sandbox(Process process, SocketChannel init, TransparentListeners listeners) {
+    private Sandbox(ProcessHandle process, SocketChannel init, TransparentListeners listeners) {
         this.process = process;
         this.init = init;
         this.listeners = listeners;
@@ -59,11 +61,6 @@ public final class Sandbox implements AutoCloseable {
         return destination.getPort() == 53 && destination.getAddress().isLoopbackAddress();
     }
 
-    /** Whether the keys of a terminal send their signals to this process. The command then gets them by itself. */
-    public static boolean isInForeground() throws IOException {
-        return status(PROCESS_GROUP).equals(status(FOREGROUND_GROUP));
-    }
-
     /**
      * Sets up the namespaces and listens in them; {@link #run} then starts the command. Blocks.
      *
@@ -71,17 +68,15 @@ public final class Sandbox implements AutoCloseable {
      */
     public static Sandbox prepare(ClassicActorSystemProvider system, Job job, Sinks sinks) throws IOException {
         Preflight.requireLinux();
-        Launcher launcher = new Launcher();
-        if (Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
-            LOG.warn("the command runs as root, so it can change the system's files: run it as an ordinary user");
-        }
         Path folder = Files.createTempDirectory("ziti-pekko-exec").toAbsolutePath();
-        Path socket = folder.resolve(SandboxInit.SOCKET_FILE);
-        Path resolver = folder.resolve(SandboxInit.RESOLVER_FILE);
-        try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            Files.writeString(resolver, "nameserver 127.0.0.1\n");
-            server.bind(UnixDomainSocketAddress.of(socket));
-            Process process = launcher.start(job, folder, !status(TERMINAL).equals("0"));
+        try (Launcher launcher = new Launcher();
+                ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            if (OwnProcess.user() == 0) {
+                LOG.warn("the command runs as root, so it can change the system's files: run it as an ordinary user");
+            }
+            Plan plan = launcher.plan(job, folder);
+            server.bind(UnixDomainSocketAddress.of(plan.socket()));
+            ProcessHandle process = launcher.start(job, plan);
             var unused = process.onExit().thenRun(() -> close(server));
             SocketChannel init = null;
             try {
@@ -99,9 +94,12 @@ public final class Sandbox implements AutoCloseable {
                 throw e;
             }
         } finally {
-            for (Path made : List.of(socket, resolver, folder)) {
-                Files.deleteIfExists(made);
+            try (Stream<Path> made = Files.list(folder)) {
+                for (Path file : made.toList()) {
+                    Files.delete(file);
+                }
             }
+            Files.delete(folder);
         }
     }
 
@@ -131,11 +129,6 @@ public final class Sandbox implements AutoCloseable {
         return new IOException("the sandbox exited during its setup: its output above tells why");
     }
 
-    private static String status(int field) throws IOException {
-        String status = Files.readString(Path.of("/proc/self/stat"), ISO_8859_1);
-        return status.substring(status.lastIndexOf(')') + 2).split(" ", -1)[field];
-    }
-
     private static void close(Channel channel) {
         try {
             channel.close();
@@ -144,17 +137,38 @@ public final class Sandbox implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts the command. Call it once.
-     *
-     * @return its exit code as a shell has it: 128 plus the number of a fatal signal, 127 if there is no such program
-     */
-    public CompletionStage<Integer> run() {
+    /** Starts the command. Call it once. As in a shell, its exit code is 127 if there is no such program. */
+    public CompletionStage<CommandExit> run() {
         signal(0);
-        return process.onExit().thenApply(Process::exitValue);
+        return process.onExit().thenApply(exited -> {
+            takeTerminalBack();
+            ByteBuffer status = ByteBuffer.allocate(Integer.BYTES);
+            try {
+                init.read(status);
+            } catch (IOException e) {
+                LOG.debug("the sandbox was killed", e);
+            }
+            return status.hasRemaining() ? CommandExit.KILLED : new CommandExit(status.getInt(0));
+        });
     }
 
-    /** Sends the running command a signal, such as 15 for SIGTERM. */
+    /** An interactive shell cannot hand the terminal back, because our process group has no ID in its namespace. */
+    private static void takeTerminalBack() {
+        int terminal;
+        try {
+            terminal = SystemCalls.open("/dev/tty", LibC.CLOEXEC);
+        } catch (LastErrorException none) {
+            return;
+        }
+        int foreground = SystemCalls.tcgetpgrp(terminal);
+        if (foreground > 0 && SystemCalls.kill(-foreground, 0) != 0 && Native.getLastError() == ESRCH) {
+            SystemCalls.sigprocmask(SIG_BLOCK, SystemCalls.signalSet(SystemCalls.bit(SIGTTOU)), 0);
+            SystemCalls.tcsetpgrp(terminal, SystemCalls.getpgrp());
+        }
+        LibC.close(terminal);
+    }
+
+    /** Passes on a signal that this process got, such as 15 for SIGTERM, unless the command got it too. */
     public void signal(int number) {
         try {
             init.write(ByteBuffer.wrap(new byte[] {(byte) number}));

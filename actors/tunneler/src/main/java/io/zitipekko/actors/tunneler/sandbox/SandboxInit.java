@@ -11,11 +11,11 @@ import io.zitipekko.transport.linux.LibC;
 import io.zitipekko.transport.linux.SocketMessage;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Process 1 of a {@link Sandbox}, in a small JVM of its own. It sets up the namespaces, hands the listening sockets to
@@ -23,7 +23,8 @@ import java.util.Map;
  * other processes of the sandbox. It must load neither Pekko nor a logger.
  *
  * <p>It sends the tunneler one message: {@link #READY} with the sockets, or a failure's code and text. The tunneler sends
- * one byte to start the command, and then the number of each signal for it.
+ * one byte to start the command, and then the number of each signal for it. At the end it gets the command's wait
+ * status.
  */
 final class SandboxInit {
     static final byte READY = 0;
@@ -32,10 +33,15 @@ final class SandboxInit {
     /** Of the listeners. It is above the ephemeral ports. */
     static final int PORT = 61_280;
 
-    static final String SOCKET_FILE = "socket";
-    static final String RESOLVER_FILE = "resolv.conf";
-    /** The prefix of variables that are meant for the command, but would affect this JVM. */
-    static final String SET_ASIDE = "ZITI_PEKKO_SET_ASIDE_";
+    /** The prefix of the command's variables, which must not affect this JVM. */
+    static final String SET_ASIDE = "Z:";
+
+    /** In place of SIGUSR2, as in {@code packaging/caller.sh}. */
+    static final int SIGNAL_OF_THE_JVM = 61;
+    /** Signals 1 to 60, but for SIGILL, SIGBUS, SIGFPE, SIGSEGV, SIGCHLD and the C library's two, which this JVM needs. */
+    static final long IGNORABLE = 0x0fff_fffe_7ffe_fb37L;
+    /** So they neither kill {@code unshare}, nor get lost here. The signals of job control are left out. */
+    static final long BLOCKED = IGNORABLE & ~0x3e_0000L;
 
     // Programs need a source address, and look up names only for families of which they have one (RFC 7600, RFC 4193).
     private static final String OWN_V4 = "192.0.0.8";
@@ -43,37 +49,34 @@ final class SandboxInit {
 
     private static final long MS_RDONLY = 1;
     private static final long MS_BIND = 4096;
-    private static final int SIG_SETMASK = 2;
-    private static final int SIGINT = 2;
-    private static final int SIGTERM = 15;
-    private static final int P_ALL = 0;
-    private static final int P_PID = 1;
-    private static final int WEXITED = 4;
-    private static final int WNOWAIT = 0x1000000;
-    private static final int SI_PID = 4;
 
     /** They must stay reachable, or the JVM would close them. */
     private static final List<Closeable> PINS = new ArrayList<>();
 
     private SandboxInit() {}
 
-    /** The folder to meet in, whether the tunneler is dual-stack, whether it has a terminal, hidden paths, --, the command. */
-    public static void main(String[] args) throws IOException, InterruptedException {
-        List<String> arguments = List.of(args);
-        int separator = arguments.indexOf("--");
-        Path folder = Path.of(args[0]);
+    /** @param args a {@link Plan}, and then the command */
+    public static void main(String[] args) throws IOException {
+        Plan plan = Plan.parse(List.of(args));
+        List<String> raw = Caller.rawStrings("cmdline");
+        List<String> command =
+                raw.subList(raw.size() - args.length + plan.arguments().size(), raw.size());
+        // Only root may read it after the confinement.
+        List<String> environment = Caller.rawStrings("environ").stream()
+                .filter(variable -> variable.startsWith(SET_ASIDE))
+                .map(variable -> variable.substring(SET_ASIDE.length()))
+                .toList();
         LibC.link();
         int tunneler = LibC.socket(LibC.AF_UNIX, LibC.SOCK_STREAM | LibC.CLOEXEC, 0);
-        byte[] address = LibC.unixAddress(folder.resolve(SOCKET_FILE).toString().getBytes(UTF_8));
+        byte[] address = LibC.unixAddress(plan.socket().toString().getBytes(UTF_8));
         LibC.connect(tunneler, address, address.length);
         SocketMessage message = new SocketMessage();
         byte failure = RULES_REFUSED;
         try {
-            int[] sockets = openNetwork(Boolean.parseBoolean(args[1]));
+            int[] sockets = openNetwork(plan.dualStack());
             failure = FAILED;
-            mount(folder, arguments.subList(3, separator));
-            resetSignals(Boolean.parseBoolean(args[2]));
-            Confinement.enter(address);
+            mount(plan);
+            Confinement.enter(address, plan.capabilities());
             message.pass(tunneler, new byte[] {READY}, sockets);
             for (int socket : sockets) {
                 LibC.close(socket);
@@ -84,14 +87,19 @@ final class SandboxInit {
         }
         byte[] first = message.receive(tunneler);
         if (first != null) {
-            Process command = start(arguments.subList(separator + 1, args.length));
-            int pid = (int) command.pid();
-            new Thread(() -> passSignals(tunneler, message, pid)).start();
-            new Thread(() -> reapOrphans(pid)).start();
-            for (int i = 1; i < first.length; i++) {
-                SystemCalls.kill(pid, first[i]);
+            SocketMessage last = new SocketMessage();
+            CommandExit exit;
+            try {
+                RunningCommand running = new RunningCommand(plan, command, environment);
+                new Thread(() -> passSignals(tunneler, message, first, running)).start();
+                exit = running.await();
+            } catch (LastErrorException e) {
+                exit = RunningCommand.report(command.get(0), e);
             }
-            Runtime.getRuntime().halt(command.waitFor());
+            last.pass(
+                    tunneler,
+                    ByteBuffer.allocate(Integer.BYTES).putInt(exit.waitStatus()).array());
+            Runtime.getRuntime().halt(0);
         }
     }
 
@@ -139,12 +147,11 @@ final class SandboxInit {
                 "");
     }
 
-    private static void mount(Path folder, List<String> hidden) throws IOException {
-        // Without this file, resolvers ask 127.0.0.1 anyway.
-        if (Files.exists(Path.of("/etc/resolv.conf"))) {
-            cover("/etc/resolv.conf", folder.resolve(RESOLVER_FILE).toString());
+    private static void mount(Plan plan) throws IOException {
+        for (int i = 0; i < plan.replaced().size(); i++) {
+            cover(plan.replaced().get(i), plan.standIn(i).toString());
         }
-        for (String path : hidden) {
+        for (String path : plan.hidden()) {
             pin(Path.of(path));
             cover(path, "/dev/null");
             // An unfinished renewal has left the next key there.
@@ -176,56 +183,19 @@ final class SandboxInit {
         }
     }
 
-    /** The command inherits what the JVMs and {@code unshare} have blocked or ignored. */
-    private static void resetSignals(boolean terminal) {
-        SystemCalls.sigprocmask(SIG_SETMASK, new long[16], 0);
-        SystemCalls.signal(SIGINT, 0);
-        SystemCalls.signal(SIGTERM, 0);
-        // Job control needs the tunneler's process group. Without a terminal, 'kill 0' should not reach that group.
-        if (!terminal) {
-            SystemCalls.setsid();
-        }
-    }
-
-    private static Process start(List<String> command) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        Map<String, String> environment = builder.environment();
-        System.getenv().forEach((name, value) -> {
-            if (name.startsWith(SET_ASIDE)) {
-                environment.remove(name);
-                environment.put(name.substring(SET_ASIDE.length()), value);
-            }
-        });
+    private static void passSignals(int tunneler, SocketMessage message, byte[] first, RunningCommand command) {
         try {
-            return builder.start();
-        } catch (IOException e) {
-            // The exit codes of a shell.
-            boolean missing = String.valueOf(e.getMessage()).matches("(?s).*error(=|: )2\\b.*");
-            System.err.println(command.get(0) + (missing ? ": command not found" : ": cannot be executed"));
-            Runtime.getRuntime().halt(missing ? 127 : 126);
-            throw e;
-        }
-    }
-
-    private static void passSignals(int tunneler, SocketMessage message, int command) {
-        try {
-            for (byte[] signals = message.receive(tunneler); signals != null; signals = message.receive(tunneler)) {
+            for (byte[] signals = first; signals != null; signals = message.receive(tunneler)) {
                 for (byte signal : signals) {
-                    SystemCalls.kill(command, signal);
+                    if (signal != 0) {
+                        command.signal(signal);
+                    }
                 }
             }
         } catch (IOException reset) {
             // The tunneler is gone, as at the end of the stream.
         } finally {
             Runtime.getRuntime().halt(137);
-        }
-    }
-
-    /** Leaves the command itself to the JDK, which reports its exit code. */
-    private static void reapOrphans(int command) {
-        int[] info = new int[32];
-        while (SystemCalls.waitid(P_ALL, 0, info, WEXITED | WNOWAIT) == 0 && info[SI_PID] != command) {
-            SystemCalls.waitid(P_PID, info[SI_PID], info, WEXITED);
         }
     }
 }

@@ -58,10 +58,11 @@ final class SandboxIT {
     }
 
     /** As user 1000, without any capability. */
-    private static Running exec(String... arguments) {
+    private static Running exec(String script, String... hidden) {
         List<String> command = new ArrayList<>(List.of("unshare", "--map-user=1000", "--map-group=1000"));
         command.addAll(List.of("env", "SECRET=key", "JDK_JAVA_OPTIONS=-Dkept=yes"));
-        command.addAll(Host.java(TinyExec.class, arguments));
+        command.addAll(Host.java(TinyExec.class, hidden));
+        command.addAll(List.of("--", "bash", "-c", script));
         return host.start(command);
     }
 
@@ -186,7 +187,7 @@ final class SandboxIT {
         // The limit belongs to the user namespace that this command creates.
         List<String> command = new ArrayList<>(
                 List.of("unshare", "-r", "sh", "-c", "echo 0 >/proc/sys/user/max_user_namespaces; exec \"$@\"", "sh"));
-        command.addAll(Host.java(TinyExec.class, "true"));
+        command.addAll(Host.java(TinyExec.class, "--", "true"));
 
         assertThat(host.start(command).finish().output()).contains("USER_NAMESPACES: ", "user.max_user_namespaces");
     }

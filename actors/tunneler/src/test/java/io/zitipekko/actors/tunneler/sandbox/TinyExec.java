@@ -6,29 +6,23 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
-/** Runs a bash script in a sandbox whose traffic {@link TinyTunneler} serves. Further arguments are paths to hide. */
+/** Runs a command in a sandbox whose traffic {@link TinyTunneler} serves: {@code [HIDDEN-PATH...] -- COMMAND...}. */
 public final class TinyExec {
     private TinyExec() {}
 
     public static void main(String[] args) throws IOException {
+        SignalRelay signals = new SignalRelay();
         TinyTunneler tunneler = new TinyTunneler();
+        List<String> arguments = List.of(args);
+        int separator = arguments.indexOf("--");
         Job job = new Job(
-                List.of("bash", "-c", args[0]),
-                Stream.of(args).skip(1).map(Path::of).toList(),
+                arguments.subList(separator + 1, args.length),
+                arguments.subList(0, separator).stream().map(Path::of).toList(),
                 Set.of("SECRET"));
-        long start = System.nanoTime();
         try (Sandbox sandbox = Sandbox.prepare(tunneler.system, job, tunneler.sinks())) {
-            System.out.println("prepared in " + (System.nanoTime() - start) / 1_000_000 + " ms");
-            CompletableFuture<Integer> exit = new CompletableFuture<>();
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                sandbox.signal(15);
-                Runtime.getRuntime().halt(exit.join());
-            }));
-            exit.complete(sandbox.run().toCompletableFuture().join());
-            Runtime.getRuntime().halt(exit.join());
+            signals.forwardTo(sandbox::signal);
+            Runtime.getRuntime().halt(sandbox.run().toCompletableFuture().join().repeat());
         } catch (InterceptionUnavailableException e) {
             System.out.println(e.missing() + ": " + e.getMessage());
         } catch (IOException | RuntimeException e) {
