@@ -3,10 +3,11 @@
 # The two run side by side, each in a network namespace of its own. Needs root or user namespaces.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+program=${ZITI_PEKKO_PROGRAM:-$root/ziti-pekko}
 
 if [ "${1:-}" != inside ]; then
   # A build may need the network.
-  "$root/ziti-pekko" --version
+  "$program" --version
   unshare=(unshare --net)
   [ "$(id -u)" = 0 ] || unshare+=(--map-current-user --keep-caps)
   follow() { # PAGE FIRST-HEADING-TO-SKIP
@@ -37,7 +38,7 @@ finish() {
 trap finish EXIT
 fail() { echo "$1"; exit 1; }
 unset {http,https,all,no}_proxy {HTTPS,ALL,NO}_PROXY
-export PATH=$root:$PATH ZITI_CONFIG_DIR=$work/login PYTHONUNBUFFERED=1 ZITI_PEKKO_NO_BUILD=1 ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1
+export PATH=${program%/*}:$PATH ZITI_CONFIG_DIR=$work/login PYTHONUNBUFFERED=1 ZITI_PEKKO_NO_BUILD=1 ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1
 cd "$work"
 
 # The lines of the shell blocks; a line that ends in '\' goes on in the next one.
