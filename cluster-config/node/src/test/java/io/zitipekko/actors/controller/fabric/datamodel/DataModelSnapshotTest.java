@@ -63,6 +63,9 @@ final class DataModelSnapshotTest {
     void refusesAnOversizedModelBeforeItTakesMemory() {
         ModelState view = open(10_000, 300);
         ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        // Loading classes allocates too, if no other test has loaded them yet.
+        assertThatThrownBy(() -> DataModelSnapshot.of(open(100, 3), Form.WHOLE, Instant.EPOCH, 1))
+                .hasMessageContaining("expected");
         long before = thread.getCurrentThreadAllocatedBytes();
 
         assertThatThrownBy(() -> DataModelSnapshot.of(view, Form.WHOLE, Instant.EPOCH, 10 << 20))
