@@ -106,17 +106,26 @@
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <flatten.version>1.7.3</flatten.version>
-    <!-- Matters of taste, and warnings about what is meant so here. All others are to be heeded. -->
+    <!-- Matters of taste, and warnings about what is meant so here. -->
     <error.prone.off>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:EqualsGetClass:OFF -Xep:IdentityHashMapUsage:OFF -Xep:JavaLangClash:OFF -Xep:JavaUtilDate:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:SystemConsoleNull:OFF -Xep:ThreadPriorityCheck:OFF -Xep:TimeInStaticInitializer:OFF -Xep:UnnecessaryLambda:OFF -Xep:UnnecessaryMethodReference:OFF -Xep:VoidUsed:OFF</error.prone.off>
-    <error.prone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:FutureReturnValueIgnored:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:EmptyCatch:ERROR -Xep:DefaultCharset:ERROR ${error.prone.off}</error.prone>
+    <!-- Warnings fail no build, and take two fifths of Error Prone's time. To see them: -Derror.prone.warnings= -->
+    <error.prone.warnings>-XepDisableAllWarnings</error.prone.warnings>
+    <error.prone>-Xplugin:ErrorProne ${error.prone.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:FutureReturnValueIgnored:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:EmptyCatch:ERROR -Xep:DefaultCharset:ERROR ${error.prone.off}</error.prone>
     <!-- Seconds that a test waits for a condition. -->
     <test.patience>25</test.patience>
     <test.jvms>3</test.jvms>
     <test.excluded>nightly</test.excluded>
+    <!-- The module whose ITs run here. -->
+    <it.basedir>${project.basedir}</it.basedir>
+    <!-- The phase 'none' turns steps off: the ITs, what -Pquick leaves out, and what only distributions need. -->
+    <it.phase>verify</it.phase>
+    <slow.phase>pre-integration-test</slow.phase>
+    <distribution.phase>none</distribution.phase>
     <surefire.jvm.extra/>
     <argLine/>
     <!-- With -am, most modules lack the test that -Dtest names. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
   </properties>
 
   <dependencyManagement>
@@ -256,7 +265,7 @@
           <executions>
             <execution>
               <id>libraries-without-signatures</id>
-              <phase>package</phase>
+              <phase>${distribution.phase}</phase>
               <goals><goal>run</goal></goals>
               <configuration>
                 <target>
@@ -281,7 +290,7 @@
             <execution>
               <!-- Nor does it keep picocli's classes, which are compiled for Java 5. -->
               <id>picocli-for-the-archive</id>
-              <phase>package</phase>
+              <phase>${distribution.phase}</phase>
               <goals><goal>run</goal></goals>
               <configuration>
                 <target>
@@ -336,7 +345,7 @@
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience></systemPropertyVariables>
           </configuration>
-          <executions><execution><id>whole-networks</id><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
+          <executions><execution><id>whole-networks</id><phase>${it.phase}</phase><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -354,7 +363,7 @@
         <executions>
           <execution>
             <id>checked-main</id>
-            <phase>pre-integration-test</phase>
+            <phase>${slow.phase}</phase>
             <goals><goal>testCompile</goal></goals>
             <configuration>
               <compileSourceRoots><root>${project.basedir}/src/main/java</root></compileSourceRoots>
@@ -451,10 +460,48 @@
       </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Failsafe passes if it finds no tests, so a mistake in a POM or a class could turn ITs off unnoticed. -->
+            <id>every-it-ran</id>
+            <phase>${it.phase}</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <pathconvert property="unreported" pathsep=", " setonempty="false">
+                  <fileset dir="${it.basedir}/src/test/java" includes="**/*IT.java" erroronmissingdir="false">
+                    <not><contains text='@Tag("nightly")'/></not>
+                    <not><present targetdir="${project.build.directory}/failsafe-reports"><packagemapper from="*.java" to="TEST-*.xml"/></present></not>
+                  </fileset>
+                </pathconvert>
+                <fail message="These ITs left no report: ${unreported}. Each IT runs in 'mvn verify', unless it has the tag 'nightly'.">
+                  <condition>
+                    <and>
+                      <isset property="unreported"/>
+                      <not><or><istrue value="${skipTests}"/><istrue value="${skipITs}"/><istrue value="${maven.test.skip}"/><isset property="it.test"/><isset property="ziti.faults"/></or></not>
+                    </and>
+                  </condition>
+                </fail>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- A first verdict: no Error Prone, no fuzz seeds, and only these ITs. -->
+      <id>quick</id>
+      <properties>
+        <slow.phase>none</slow.phase>
+        <it.test>ArchitectureIT,SdkSurfaceIT,MiniOverlayIT,ServerIT,NetworkFileIT,TunnelRunIT</it.test>
+        <test.jvms>2</test.jvms>
+      </properties>
+    </profile>
     <profile>
       <!-- The libraries for applications, with sources and documentation: ./ziti-pekko package maven -->
       <id>published</id>

@@ -5,7 +5,7 @@
   <artifactId>ziti-pekko-bench</artifactId>
   <name>ziti-pekko bench: measurements</name>
   <packaging>jar</packaging>
-  <properties><module.name>io.zitipekko.bench</module.name></properties>
+  <properties><module.name>io.zitipekko.bench</module.name><distribution.phase>package</distribution.phase></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
@@ -38,9 +38,6 @@
             <configuration><includeScope>runtime</includeScope><outputDirectory>${project.build.directory}/dist/lib</outputDirectory></configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>

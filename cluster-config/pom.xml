@@ -7,6 +7,7 @@
   <packaging>pom</packaging>
   <modules>
     <module>node</module>
+    <module>node-tests</module>
     <module>cli</module>
   </modules>
   <!-- Conditions of whole networks take longer. -->

@@ -5,7 +5,7 @@
   <artifactId>ziti-pekko-fuzz</artifactId>
   <name>ziti-pekko fuzz: every decoder against hostile bytes</name>
   <packaging>jar</packaging>
-  <properties><module.name>io.zitipekko.fuzz</module.name><fuzz.phase>integration-test</fuzz.phase>
+  <properties><module.name>io.zitipekko.fuzz</module.name><fuzz.phase>${slow.phase}</fuzz.phase>
     <!-- To replay the seeds, Jazzer need not rewrite a thousand classes. -->
     <fuzz.hooks>false</fuzz.hooks>
   </properties>

@@ -67,9 +67,6 @@
         <!-- Every application carries these jars: docs/internals/decisions/0019-sdk-size-and-start.md -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <!-- These are for distributions. -->
-          <execution><id>picocli-for-the-archive</id><phase>none</phase></execution>
-          <execution><id>libraries-without-signatures</id><phase>none</phase></execution>
           <execution>
             <id>size-in-applications</id>
             <phase>verify</phase>

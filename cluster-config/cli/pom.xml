@@ -4,7 +4,7 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cluster-config</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-cli</artifactId>
   <name>ziti-pekko cli: the command line and the distribution</name>
-  <properties><module.name>io.zitipekko.cli</module.name></properties>
+  <properties><module.name>io.zitipekko.cli</module.name><distribution.phase>package</distribution.phase></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -4,7 +4,8 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cluster-config</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-node</artifactId>
   <name>ziti-pekko node: config files and the assembly of nodes</name>
-  <properties><module.name>io.zitipekko.node</module.name><test.jvms>4</test.jvms></properties>
+  <!-- The module 'node-tests' runs the ITs, and repeats the test dependencies. -->
+  <properties><module.name>io.zitipekko.node</module.name><it.phase>none</it.phase></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-api</artifactId></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId></dependency>
