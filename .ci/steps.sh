@@ -4,6 +4,7 @@ root=$PWD
 work=$(mktemp -d "${TMPDIR:-/tmp}/ziti-pekko-ci.XXXXXX")
 # The independent SDK and router are no part of this repository.
 peers=${ZITI_PEKKO_PEERS:-$root/../shared}
+program=${ZITI_PEKKO_PROGRAM:-$root/ziti-pekko}
 declare -A networks=() probes=()
 
 say() { printf '\n=== %s (%s, minute %d)\n' "$1" "$(date +%T)" $((SECONDS / 60)); }
@@ -77,12 +78,33 @@ copy_sources() { # FOLDER
   git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1"
 }
 
+# Sets 'package' to the unpacked archive. Any user can run it there, and its path has a space.
+unpack() { # FOLDER-OF-PACKAGES
+  chmod o+x "$work"
+  mkdir -m 755 "$work/other place"
+  tar -C "$work/other place" -xzf "$1"/ziti-pekko-*-linux-*.tar.gz
+  # shellcheck disable=SC2034 # The callers use it.
+  package=$(echo "$work/other place"/*)
+}
+
 quickstart() { # LOG
   ./ziti-pekko quickstart --once --port-base 0 2>&1 | tee "$1" && grep -q 'SHA-256 equal' "$1"
 }
 
+serve() { # NAME READY-PATTERN COMMAND...
+  "${@:3}" >"$work/$1.log" 2>&1 </dev/null &
+  for _ in $(seq 1 2000); do
+    ! grep -q "$2" "$work/$1.log" || return 0
+    kill -0 $! 2>/dev/null || break
+    sleep 0.3
+  done
+  tail -n 40 "$work/$1.log"
+  say "$1 did not start"
+  return 1
+}
+
 start_network() { # NAME PORT-BASE
-  ZITI_PEKKO_LOG=TRACE ./ziti-pekko quickstart --home "$work/$1" --port-base "$2" -p ci-admin >"$work/$1.out" 2>"$work/$1.log" &
+  ZITI_PEKKO_LOG=TRACE "$program" quickstart --home "$work/$1" --port-base "$2" -p ci-admin >"$work/$1.out" 2>"$work/$1.log" &
   networks[$1]=$!
   for _ in $(seq 1 240); do
     grep -q '^ready in' "$work/$1.out" && return 0
