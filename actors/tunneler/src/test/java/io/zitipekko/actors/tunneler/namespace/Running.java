@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A running command. Its standard error is part of its output. A wait fails after a minute, and shows the output. */
+/** A running command. Its standard error is part of its output. A wait fails after three minutes, and shows the output. */
 public final class Running implements AutoCloseable {
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** A whole network starts in some commands, beside six other JVMs on two cores. */
+    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(3);
 
     /** How a command ended. */
     public record Result(int exitCode, String output) {}
