@@ -105,7 +105,10 @@ public final class AddressPool implements AutoCloseable {
     /** Replaces the wanted names. Plain names get their addresses now, others at their first look-up. */
     public synchronized void want(WantedNames names) {
         wanted = names;
-        reserve(names.plain());
+        names.plain().stream()
+                .filter(name -> !byName.containsKey(name))
+                .sorted()
+                .forEach(name -> assign(name, ""));
     }
 
     WantedNames wanted() {

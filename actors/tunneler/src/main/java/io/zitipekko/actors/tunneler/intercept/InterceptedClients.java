@@ -88,7 +88,7 @@ final class InterceptedClients {
 
     /** Materialize them once. */
     Sinks sinks() {
-        return new Sinks(Sink.foreach(this::serve), Sink.foreach(this::offer));
+        return new Sinks(Sink.foreach(this::serve), this::answer, Sink.foreach(this::offer));
     }
 
     private void serve(InterceptedConnection connection) {
@@ -118,18 +118,23 @@ final class InterceptedClients {
                 .mapMaterializedValue(ended -> ended.whenComplete((done, failure) -> dnsConnections.release()));
     }
 
-    private void offer(InterceptedDatagram datagram) {
-        Optional<NameServer> names = nameServerAt.apply(datagram.destination());
+    private boolean answer(InterceptedDatagram datagram) {
         if (probes.isProbe(Protocol.UDP, datagram.source(), datagram.destination())) {
             datagram.reply(PathProbes.ANSWER);
-        } else if (names.isPresent()) {
+            return true;
+        }
+        Optional<NameServer> names = nameServerAt.apply(datagram.destination());
+        if (names.isPresent()) {
             var unused = names.get()
                     .answer(datagram.data(), NameServer.Transport.UDP)
                     .thenAccept(reply -> reply.ifPresent(datagram::reply));
-        } else {
-            replies = datagram.replies();
-            flows.offer(client(Protocol.UDP, datagram.source(), datagram.destination()), datagram.data());
         }
+        return names.isPresent();
+    }
+
+    private void offer(InterceptedDatagram datagram) {
+        replies = datagram.replies();
+        flows.offer(client(Protocol.UDP, datagram.source(), datagram.destination()), datagram.data());
     }
 
     private Sink<ByteString, ?> repliesTo(Client client) {

@@ -161,7 +161,7 @@ public final class Interception {
 
     /** Completes when the engine's present services are intercepted, and tested. */
     public CompletionStage<Done> ready() {
-        return confirm().thenCompose(done -> watch.test("")).thenApply(findings -> Done.done());
+        return confirm().thenCompose(done -> watch.test()).thenApply(findings -> Done.done());
     }
 
     /**
@@ -172,7 +172,7 @@ public final class Interception {
     public CompletionStage<MachineProblems> selfTest(String service) {
         // The test reports rules that the kernel has refused.
         return confirm()
-                .handle((done, failure) -> watch.test(service))
+                .handle((done, failure) -> watch.testFully(service))
                 .thenCompose(Function.identity())
                 .toCompletableFuture()
                 .completeOnTimeout(SLOW_TEST, LONGEST_TEST.toMillis(), TimeUnit.MILLISECONDS);

@@ -49,6 +49,12 @@ final class MachineWatch {
     /** The tests take about a hundredth of the time. */
     private static final int PAUSE_FACTOR = 100;
 
+    /** The first clients of a new service go first. */
+    private static final Duration AFTER_CHANGE = Duration.ofSeconds(2);
+
+    /** Services for a test that nobody has asked for. What hinders one usually hinders all. */
+    private static final int SAMPLE = 16;
+
     private static final int MAX_WARNINGS = 16;
 
     /** What is in force. */
@@ -70,7 +76,7 @@ final class MachineWatch {
     private final Parts parts;
     private final Semaphore wakeUp = new Semaphore(0);
     private final LogOnce failures = new LogOnce();
-    /** The services that somebody waits for. They go first. */
+    /** The services that somebody waits for. They go first, and make the test a full one. */
     private final Set<String> askedFor = ConcurrentHashMap.newKeySet();
 
     private volatile Applied applied = new Applied(DialTable.EMPTY, WantedNames.NONE, Set.of());
@@ -84,7 +90,7 @@ final class MachineWatch {
 
     // Only the thread uses these.
     private boolean hasNames;
-    private DialTable tested = DialTable.EMPTY;
+    private DialTable seen = DialTable.EMPTY;
     private long nextTest = System.nanoTime();
 
     MachineWatch(Parts parts) {
@@ -111,11 +117,14 @@ final class MachineWatch {
         return collisions.values().stream().flatMap(List::stream).toList();
     }
 
+    /** As {@link #test()}, but for as many services as a test may have. */
+    synchronized CompletionStage<MachineProblems> testFully(String firstService) {
+        askedFor.add(applied.table().named(firstService).isPresent() ? firstService : "");
+        return test();
+    }
+
     /** Runs a test that begins after this call. Requests share it. */
-    synchronized CompletionStage<MachineProblems> test(String firstService) {
-        if (applied.table().named(firstService).isPresent()) {
-            askedFor.add(firstService);
-        }
+    synchronized CompletionStage<MachineProblems> test() {
         isRequested = true;
         wakeUp.release();
         return stopped ? CompletableFuture.completedStage(findings) : requested.minimalCompletionStage();
@@ -160,15 +169,18 @@ final class MachineWatch {
     private void review(boolean requested) throws IOException {
         long start = System.nanoTime();
         Applied current = applied;
+        if (current.table() != seen) {
+            seen = current.table();
+            nextTest = start + Math.min(nextTest - start, AFTER_CHANGE.toNanos());
+        }
         boolean due = requested || start - nextTest >= 0;
         // The pool stays when the last name goes.
         hasNames |= !current.names().isEmpty();
-        if (hasNames && (due || current.table() != tested)) {
+        if (hasNames && due) {
             findCollisions();
         }
         boolean changed = hasNames && parts.resolver().maintain(current.names(), requested);
-        if (due || changed || current.table() != tested) {
-            tested = current.table();
+        if (due || changed) {
             test(current);
             long pause = PAUSE_FACTOR * (System.nanoTime() - start);
             nextTest = System.nanoTime() + Math.max(SHORTEST_PAUSE.toNanos(), Math.min(LONGEST_PAUSE.toNanos(), pause));
@@ -217,8 +229,9 @@ final class MachineWatch {
         Surroundings surroundings = parts.tproxy().outcome().surroundings();
         List<DialedService> services = current.table().services().stream()
                 .filter(service -> service.intercept().isPresent())
-                .sorted(Comparator.comparing(service -> !first.contains(service.name())))
-                .limit(SelfTest.MAX_SERVICES)
+                .sorted(Comparator.comparing((DialedService service) -> !first.contains(service.name()))
+                        .thenComparing(service -> !findings.byService().containsKey(service.name())))
+                .limit(first.isEmpty() ? SAMPLE : SelfTest.MAX_SERVICES)
                 .toList();
         Map<String, String> verdicts = new HashMap<>(SelfTest.of(services, parts, current.exempt()));
         // A service that has changed meanwhile gets its verdict from the next test.

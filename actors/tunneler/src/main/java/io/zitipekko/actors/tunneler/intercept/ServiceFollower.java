@@ -51,6 +51,11 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
 
     private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(30);
 
+    /** The rules for the ports of more names would delay each change, so they follow when the services are at rest. */
+    private static final int FEW_NAMES = 256;
+
+    private static final Duration AT_REST = Duration.ofSeconds(5);
+
     sealed interface Command {}
 
     /** @param inForce completes when the rules match the state of this moment; fails if the kernel refuses them */
@@ -60,6 +65,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         REVIEW,
         LOOK_UP_AGAIN,
         STOP_WAITING,
+        CLOSE_PORTS,
         STOP
     }
 
@@ -122,6 +128,7 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
                 .onMessage(Found.class, this::onFound)
                 .onMessageEquals(Signal.LOOK_UP_AGAIN, this::onLookUpAgain)
                 .onMessageEquals(Signal.STOP_WAITING, this::onStopWaiting)
+                .onMessageEquals(Signal.CLOSE_PORTS, this::onClosePorts)
                 .onMessageEquals(Signal.STOP, Behaviors::stopped)
                 .build();
     }
@@ -176,6 +183,20 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
         if (!names.isEmpty() || !pool.isEmpty()) {
             pool = parts.pool().ranges().stream().map(PoolRange::network).toList();
         }
+        if (names.plain().size() <= FEW_NAMES) {
+            closePorts();
+        } else {
+            entries = WantedRules.withWholePool(table, pool);
+            timers.startSingleTimer(Signal.CLOSE_PORTS, AT_REST);
+        }
+    }
+
+    private Behavior<Command> onClosePorts() {
+        closePorts();
+        return review();
+    }
+
+    private void closePorts() {
         entries = WantedRules.ofServices(table, parts.pool().reserve(names.plain()), pool);
     }
 
@@ -220,12 +241,17 @@ final class ServiceFollower extends AbstractBehavior<ServiceFollower.Command> {
     }
 
     private void apply(Wanted wanted) {
-        if (!changed && wanted.equals(sent) && waiting.isEmpty()) {
+        boolean needsKernel = !wanted.equals(sent) || !waiting.isEmpty();
+        if (!changed && !needsKernel) {
             return;
         }
         changed = false;
-        sent = wanted;
         Applied state = new Applied(table, names, wanted.exempt());
+        if (!needsKernel && changesInForce == changesSent) {
+            parts.inForce().accept(state);
+            return;
+        }
+        sent = wanted;
         List<CompletableFuture<Done>> served = List.copyOf(waiting);
         waiting.clear();
         long number = ++changesSent;

@@ -16,7 +16,7 @@ import java.util.Map;
 
 /** Translates configs into what the kernel should do. */
 final class WantedRules {
-    /** Beyond this, nft needs too long for each change, so all ports of the pool are intercepted. */
+    /** Beyond this, nft may refuse the rules, so all ports of the pool are intercepted. */
     static final int MAX_NAME_ENTRIES = 6_000;
 
     private WantedRules() {}
@@ -24,18 +24,28 @@ final class WantedRules {
     /** @param addresses those of the services' names. The names under a wildcard can have any address of the pool */
     static List<Wanted.Entry> ofServices(
             DialTable table, Map<String, List<InetAddress>> addresses, List<AddressRange> pool) {
-        List<Intercept> intercepts = table.services().stream()
+        List<Wanted.Entry> entries = ofNames(intercepts(table), addresses, pool);
+        return entries.size() > MAX_NAME_ENTRIES ? withWholePool(table, pool) : withNetworks(table, entries);
+    }
+
+    /** The same, but no port of the pool refuses. These rules are short, and a new name needs no other. */
+    static List<Wanted.Entry> withWholePool(DialTable table, List<AddressRange> pool) {
+        List<Wanted.Entry> entries = new ArrayList<>();
+        for (Wanted.Protocol protocol : Wanted.Protocol.values()) {
+            pool.forEach(range -> entries.add(new Wanted.Entry(range, protocol, 0, 65_535, List.of())));
+        }
+        return withNetworks(table, entries);
+    }
+
+    private static List<Wanted.Entry> withNetworks(DialTable table, List<Wanted.Entry> entries) {
+        intercepts(table).forEach(intercept -> add(intercept, intercept.networks(), entries));
+        return List.copyOf(entries);
+    }
+
+    private static List<Intercept> intercepts(DialTable table) {
+        return table.services().stream()
                 .flatMap(service -> service.intercept().stream())
                 .toList();
-        List<Wanted.Entry> entries = ofNames(intercepts, addresses, pool);
-        if (entries.size() > MAX_NAME_ENTRIES) {
-            entries.clear();
-            for (Wanted.Protocol protocol : Wanted.Protocol.values()) {
-                pool.forEach(range -> entries.add(new Wanted.Entry(range, protocol, 0, 65_535, List.of())));
-            }
-        }
-        intercepts.forEach(intercept -> add(intercept, intercept.networks(), entries));
-        return entries;
     }
 
     private static List<Wanted.Entry> ofNames(

@@ -40,6 +40,7 @@ final class KernelRules implements Kernel {
     private @Nullable State applied;
 
     private List<String> routingSeen = List.of();
+    private long checkedAt = System.nanoTime();
     private boolean closed;
 
     private KernelRules(Map<IpFamily, Ports> listeners) throws IOException {
@@ -94,6 +95,18 @@ final class KernelRules implements Kernel {
             throw new IOException("interception has stopped");
         }
         janitor.keepWaiting();
+        // Two programs would delay a new service, and the next check of the rules follows in a moment.
+        boolean isChecked = System.nanoTime() - checkedAt < 2 * RuleKeeper.CHECK_EVERY.toNanos();
+        if (isChecked
+                && applied != null
+                && differsOnlyInNames(applied.wanted(), wanted)
+                && table.isIntact()
+                && !routing.isEmpty()) {
+            State next = new State(wanted, applied.surroundings(), applied.priorities(), applied.wireGuard());
+            changeTables(next);
+            return next.surroundings();
+        }
+        checkedAt = System.nanoTime();
         Map<IpFamily, String> shown = showRouting(wanted);
         if (applied != null && !table.isIntact()) {
             LOG.warn("another program has removed the rules for interception: restoring them");
@@ -117,6 +130,10 @@ final class KernelRules implements Kernel {
         return next.surroundings();
     }
 
+    private static boolean differsOnlyInNames(Wanted before, Wanted now) {
+        return !before.equals(now) && before.withoutNames().equals(now.withoutNames());
+    }
+
     private static State stateFor(Wanted wanted, Map<IpFamily, String> shown) {
         Map<IpFamily, Integer> priorities = new EnumMap<>(IpFamily.class);
         shown.forEach((family, text) -> priorities.put(family, RoutingPlan.priority(text)));
@@ -125,7 +142,7 @@ final class KernelRules implements Kernel {
                 wanted, Surroundings.of(wanted, MachineRoutes.onLink(all)), priorities, RoutingPlan.hasWireGuard(all));
     }
 
-    private void change(State next) throws IOException {
+    private void changeTables(State next) throws IOException {
         Wanted wanted = next.wanted();
         OwnSockets.mark(
                 Marks.OWN, address -> wanted.hostSources().stream().anyMatch(source -> source.contains(address)));
@@ -135,6 +152,11 @@ final class KernelRules implements Kernel {
             table.run(rules);
         }
         applied = next;
+    }
+
+    private void change(State next) throws IOException {
+        changeTables(next);
+        Wanted wanted = next.wanted();
         // After a failure, the next call finds the routing changed.
         routingSeen = List.of("unknown");
         for (IpFamily family : listeners.keySet()) {

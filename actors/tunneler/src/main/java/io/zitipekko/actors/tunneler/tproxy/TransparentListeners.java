@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -31,8 +32,15 @@ public final class TransparentListeners {
     private static final int BACKLOG = 4096;
     private static final int MOST_QUEUED_DATAGRAMS = 256;
 
-    /** Where intercepted traffic goes. Each sink is materialized once, and runs on the event loop. */
-    public record Sinks(Sink<InterceptedConnection, ?> connections, Sink<InterceptedDatagram, ?> datagrams) {}
+    /**
+     * Where intercepted traffic goes. Each sink is materialized once, and runs on the event loop.
+     *
+     * @param answered may take a datagram on the thread that has read it, and must not block. The others go to the sink
+     */
+    public record Sinks(
+            Sink<InterceptedConnection, ?> connections,
+            Predicate<InterceptedDatagram> answered,
+            Sink<InterceptedDatagram, ?> datagrams) {}
 
     record Ports(int tcp, int udp) {}
 
@@ -72,7 +80,7 @@ public final class TransparentListeners {
         for (TransparentSockets sockets : families) {
             TransparentUdp receiver = new TransparentUdp(sockets, port);
             udp.add(receiver);
-            receiver.start(datagrams);
+            receiver.start(sinks.answered(), datagrams);
             TcpListener socket = listen(system, sockets, port);
             tcp.add(socket);
             // The local address of a diverted connection is its original destination.

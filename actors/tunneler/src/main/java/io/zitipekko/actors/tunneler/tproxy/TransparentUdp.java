@@ -8,6 +8,7 @@ import io.zitipekko.transport.linux.SocketMessage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.apache.pekko.stream.BoundedSourceQueue;
 import org.apache.pekko.stream.QueueOfferResult;
 import org.apache.pekko.util.ByteString;
@@ -54,11 +55,11 @@ final class TransparentUdp {
         return address.getPort();
     }
 
-    void start(BoundedSourceQueue<InterceptedDatagram> arrived) {
+    void start(Predicate<InterceptedDatagram> answered, BoundedSourceQueue<InterceptedDatagram> arrived) {
         Thread reader = new Thread(
                 () -> {
                     try {
-                        receive(arrived);
+                        receive(answered, arrived);
                     } catch (IOException | RuntimeException e) {
                         if (!arrived.isCompleted()) {
                             arrived.fail(e);
@@ -72,7 +73,8 @@ final class TransparentUdp {
         reader.start();
     }
 
-    private void receive(BoundedSourceQueue<InterceptedDatagram> arrived) throws IOException {
+    private void receive(Predicate<InterceptedDatagram> answered, BoundedSourceQueue<InterceptedDatagram> arrived)
+            throws IOException {
         while (!stopped) {
             byte[] data = message.receive(socket);
             replies.closeIdle();
@@ -83,7 +85,8 @@ final class TransparentUdp {
             if (!destination.equals(address)) {
                 var datagram =
                         new InterceptedDatagram(message.peer(), destination, ByteString.fromArrayUnsafe(data), replies);
-                while (!stopped && QueueOfferResult.dropped().equals(arrived.offer(datagram))) {
+                boolean done = answered.test(datagram);
+                while (!done && !stopped && QueueOfferResult.dropped().equals(arrived.offer(datagram))) {
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
             }

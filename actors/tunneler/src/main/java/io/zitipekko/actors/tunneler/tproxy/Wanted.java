@@ -50,6 +50,14 @@ public record Wanted(
                 .toList();
     }
 
+    /** Without the entries in the pool, on which no route depends. */
+    Wanted withoutNames() {
+        List<Entry> others = entries.stream()
+                .filter(entry -> pool.stream().noneMatch(range -> range.contains(entry.network())))
+                .toList();
+        return new Wanted(others, pool, exempt, nameServers, lanInterfaces, hostSources, ownLanFirst);
+    }
+
     /** Returns the name if it can be part of a rule. */
     public static String lanInterface(String name) {
         if (!name.matches("[A-Za-z0-9_.@+-]{1,15}") || name.equals("lo")) {

@@ -26,7 +26,7 @@ import org.apache.pekko.util.ByteString;
 
 /**
  * A whole {@link Interception}, whose services echo until they read {@code bye}. Its arguments are options such as
- * {@code lanIf=eth1}. Each line of standard input is {@code NAME ADDRESS LOW HIGH} for a service, or {@code test}.
+ * {@code lanIf=eth1}. Each line of standard input is {@code NAME ADDRESS LOW HIGH} for a service, whose address may be a list of names under .ziti, or {@code test}.
  */
 public final class EchoTunneler {
     private static final InetSocketAddress ANYWHERE = new InetSocketAddress("192.0.2.7", 7);
@@ -70,6 +70,7 @@ public final class EchoTunneler {
                         name,
                         "{'protocols':['tcp','udp'],'addresses':['%2$s'],'portRanges':[{'low':%3$s,'high':%4$s}]}"
                                 .formatted(words.toArray())
+                                .replace(".ziti,", ".ziti','")
                                 .replace('\'', '"'));
                 await().pollDelay(Duration.ZERO)
                         .atMost(Duration.ofMinutes(1))

@@ -9,6 +9,8 @@ import io.zitipekko.actors.tunneler.namespace.Lab;
 import io.zitipekko.actors.tunneler.namespace.Running;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -164,6 +166,16 @@ final class NeighborsIT {
             assertThat(laptop.host.attempt("exec 3<>/dev/tcp/" + closed).output())
                     .contains("Connection refused");
         }
+
+        laptop.tunneler.send(IntStream.range(0, 300)
+                .mapToObj(i -> "s" + i + ".ziti")
+                .collect(Collectors.joining(",", "many ", " 7 7")));
+        assertThat(laptop.test()).contains("many=,");
+        await().atMost(PATIENCE).until(() -> laptop.host
+                .attempt("exec 3<>/dev/tcp/s299.ziti/8")
+                .output()
+                .contains("Connection refused"));
+        laptop.client("s299.ziti", "tcp").finish();
     }
 
     @Test

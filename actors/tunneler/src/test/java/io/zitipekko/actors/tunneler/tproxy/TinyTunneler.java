@@ -127,6 +127,7 @@ public final class TinyTunneler {
                         .join(server(connection))
                         .withAttributes(ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER))
                         .run(system)),
+                datagram -> false,
                 Sink.foreach(this::serve));
     }
 
