@@ -20,7 +20,10 @@ public enum CapabilityLevel {
      * A controller reads compressed change sets, knows enrollment keys, and reports which ephemeral identities are present.
      * Controllers and routers confirm revocations, and controllers renew the leases of routers.
      */
-    EXTENDED(3);
+    EXTENDED(3),
+
+    /** Release 0.3.0, in which trust can be withdrawn. */
+    GUARDED(4);
 
     /** The level of this build. */
     public static final CapabilityLevel CURRENT = values()[values().length - 1];
