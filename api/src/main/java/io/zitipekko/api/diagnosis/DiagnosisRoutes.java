@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.diagnosis.Answer;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
+import io.zitipekko.actors.controller.diagnosis.Gaps;
 import io.zitipekko.actors.controller.diagnosis.Health;
 import io.zitipekko.actors.controller.diagnosis.Question;
 import io.zitipekko.actors.controller.diagnosis.Step;
@@ -185,7 +186,9 @@ public final class DiagnosisRoutes {
             throw ApiErrors.couldNotValidate("limit", "expected 0 to " + LARGEST_LIMIT, limit);
         }
         Health health = diagnosis.health(Integer.parseInt(limit));
-        return ApiResponse.ok(((ObjectNode) Json.tree(health)).put("healthy", health.healthy()));
+        ObjectNode status = ((ObjectNode) Json.tree(health)).put("healthy", health.healthy());
+        return ApiResponse.ok(
+                status.set("security", Json.tree(Gaps.of(context.api().model().view()))));
     }
 
     private <E extends Entity> E named(

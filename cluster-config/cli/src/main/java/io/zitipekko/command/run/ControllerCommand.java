@@ -57,6 +57,9 @@ public final class ControllerCommand {
         LogOptions log = new LogOptions(() -> file);
 
         @Mixin
+        StrictOption strict = new StrictOption();
+
+        @Mixin
         AcceptedOptions accepted = new AcceptedOptions();
 
         @Override
@@ -66,6 +69,7 @@ public final class ControllerCommand {
         }
 
         private void ready(ControllerConfig config, ControllerNode node) {
+            strict.apply(node);
             if (!node.hasAdministrator()) {
                 node.awaitAdministrator();
                 LOG.warn(

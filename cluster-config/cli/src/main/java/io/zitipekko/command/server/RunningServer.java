@@ -7,6 +7,7 @@ import io.zitipekko.command.run.ControllerRun;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.RouterRun;
 import io.zitipekko.command.run.ServiceManager;
+import io.zitipekko.command.run.StrictOption;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.EndpointsFile;
 import io.zitipekko.config.RouterConfig;
@@ -56,6 +57,7 @@ final class RunningServer {
 
     private final ServerHome home;
     private final @Nullable Integer routerPort;
+    private final StrictOption strict;
     private final RouterRun router;
     private final ControllerRun controller;
     private final CompletableFuture<Integer> exit = new CompletableFuture<>();
@@ -63,7 +65,8 @@ final class RunningServer {
     private volatile @Nullable Controller running;
 
     /** @param routerPort the port that the user expects; null for any */
-    RunningServer(ServerHome home, @Nullable Integer routerPort) {
+    RunningServer(ServerHome home, @Nullable Integer routerPort, StrictOption strict) {
+        this.strict = strict;
         this.home = home;
         this.routerPort = routerPort;
         this.router = new RouterRun(home.routerFile());
@@ -101,6 +104,7 @@ final class RunningServer {
             return false;
         }
         Controller started = Objects.requireNonNull(running);
+        strict.apply(started.node());
         if (!started.node().hasAdministrator()) {
             String password =
                     SavedText.read(home.passwordFile(), MAX_PASSWORD_BYTES).strip();

@@ -7,6 +7,7 @@ import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.run.ServiceManager;
+import io.zitipekko.command.run.StrictOption;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
@@ -72,6 +73,9 @@ public final class ServerCommand implements Callable<Integer> {
     Integer clusterPort;
 
     @Mixin
+    StrictOption strict = new StrictOption();
+
+    @Mixin
     LogOptions log = new LogOptions(() -> home == null ? Path.of("") : new ServerHome(home).controllerFile());
 
     @Override
@@ -95,7 +99,7 @@ public final class ServerCommand implements Callable<Integer> {
             } else {
                 creation.orElseThrow().run();
             }
-            return new RunningServer(files, routerPort).run();
+            return new RunningServer(files, routerPort, strict).run();
         } catch (ConfigException e) {
             // Another start would fail in the same way.
             System.err.println("ziti-pekko: " + e.getMessage());

@@ -234,4 +234,28 @@ class ServerIT {
                         .lines())
                 .hasSize(1);
     }
+
+    @Test
+    void aNetworkStaysStrictUntilAStartSaysOtherwise() throws InterruptedException {
+        assertThat(status()).containsPattern("open +security +not strict");
+
+        end(server);
+        serve("--strict");
+        end(server);
+        serve();
+
+        assertThat(status()).containsPattern("security +strict");
+        assertThat(status("-j")).containsPattern("\"strict\" ?: true");
+
+        end(server);
+        serve("--no-strict");
+
+        assertThat(status()).containsPattern("open +security +not strict");
+    }
+
+    /** Other tests leave problems behind, so the exit code varies. */
+    private static String status(String... options) {
+        return printed(() -> CommandLines.run(
+                Stream.concat(Stream.of("status"), Stream.of(options)).toArray(String[]::new)));
+    }
 }

@@ -40,7 +40,8 @@ public final class EntityTypes {
             Revocations.TYPE,
             Controllers.TYPE,
             RemovedControllers.TYPE,
-            EnrollmentKeys.TYPE);
+            EnrollmentKeys.TYPE,
+            StrictModes.TYPE);
 
     private static final Map<String, EntityType<?>> BY_NAME = byName();
     private static final Map<EntityType<?>, List<Referrer<?>>> REFERRERS = referrersByTarget();

@@ -58,6 +58,7 @@ public final class StatusCommand implements Callable<Integer> {
         } else if (administrator) {
             List.of("controllers", "routers", "services", "certificates")
                     .forEach(kind -> print(kind, health.path(kind)));
+            printGaps(health.path("security"));
             System.out.println(
                     "Unchecked: clients, and servers that no recent dial through this controller has tried. '"
                             + ProgramName.typed() + " explain IDENTITY SERVICE' tries one.");
@@ -77,9 +78,26 @@ public final class StatusCommand implements Callable<Integer> {
                 total - unhealthy,
                 total,
                 unlisted == 0 ? "" : " (raise --limit to see " + unlisted + " more)");
-        for (JsonNode problem : section.path("problems")) {
-            System.out.println(
-                    "           " + Terminal.text(problem.path("name")) + " " + Terminal.text(problem.path("text")));
+        section.path("problems").forEach(StatusCommand::printItem);
+    }
+
+    private static void printGaps(JsonNode security) {
+        if (security.isMissingNode()) {
+            // A controller of 0.2.0 does not tell.
+            return;
         }
+        JsonNode open = security.path("open");
+        System.out.printf(
+                Locale.ROOT,
+                "%-8s %-13s %s, %d open%n",
+                open.isEmpty() ? "ok" : "open",
+                "security",
+                security.path("strict").asBoolean() ? "strict" : "not strict",
+                open.size());
+        open.forEach(StatusCommand::printItem);
+    }
+
+    private static void printItem(JsonNode item) {
+        System.out.println("           " + Terminal.text(item.path("name")) + " " + Terminal.text(item.path("text")));
     }
 }

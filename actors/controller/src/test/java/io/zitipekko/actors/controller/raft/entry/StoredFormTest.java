@@ -36,12 +36,14 @@ import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.writer.BuiltIns;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +103,7 @@ class StoredFormTest {
                         put(Revocations.TYPE, revocation("i1")),
                         put(Controllers.TYPE, controller("c1")),
                         put(RemovedControllers.TYPE, removedController("c2")),
+                        StrictModes.on(Instant.EPOCH),
                         put(Fleets.TYPE, fleet("f1")),
                         put(EnrollmentKeys.TYPE, enrollmentKey("k1"))));
     }
@@ -155,6 +158,7 @@ class StoredFormTest {
                         "revocations",
                         "controllers",
                         "removed-controllers",
+                        "strict-modes",
                         "fleets",
                         "enrollment-keys");
     }

@@ -1,0 +1,36 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.type.StrictModes;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The protections that a network does without. Older programs may need that, so a gap does not make it unhealthy.
+ *
+ * @param strict whether the network is strict. A strict one can have gaps, too
+ */
+public record Gaps(boolean strict, List<Gap> open) {
+
+    /**
+     * @param name one word for scripts, which never changes
+     * @param text what is open, and how to close it. {@link Names#some} keeps a list of names short
+     */
+    public record Gap(String name, String text) {}
+
+    /** One for each kind of gap, in the order of {@code status}. */
+    private static final List<Function<ModelView, Optional<Gap>>> CHECKS = List.of(Gaps::strictMode);
+
+    public static Gaps of(ModelView view) {
+        return new Gaps(
+                StrictModes.isOn(view),
+                CHECKS.stream().flatMap(check -> check.apply(view).stream()).toList());
+    }
+
+    private static Optional<Gap> strictMode(ModelView view) {
+        return StrictModes.isOn(view)
+                ? Optional.empty()
+                : Optional.of(new Gap("strict", "is off: start a server or controller once with --strict"));
+    }
+}
