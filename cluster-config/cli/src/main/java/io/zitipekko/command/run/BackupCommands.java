@@ -5,12 +5,18 @@ import io.zitipekko.command.Progress;
 import io.zitipekko.config.ConfigException;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.local.ServerHome;
+import io.zitipekko.node.age.PrivateKeys;
+import io.zitipekko.node.age.Recipients;
 import io.zitipekko.node.controller.NetworkBackup;
 import io.zitipekko.node.controller.NetworkRestore;
 import io.zitipekko.node.controller.StoreCopy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code controller backup} and {@code controller restore}. */
@@ -31,13 +37,23 @@ final class BackupCommands {
         @Parameters(
                 index = "1",
                 paramLabel = "BACKUP.zip",
-                description = "New archive. A name without .zip gives a folder with only the data directory.")
+                description = "New archive. Without --encrypt-to, a name without .zip gives a folder with only the data"
+                        + " directory.")
         Path target = Path.of("");
+
+        @Option(
+                names = "--encrypt-to",
+                paramLabel = "KEY|FILE",
+                description = "Encrypt the archive to this age public key, or those in a file. May be repeated.")
+        List<String> recipients = List.of();
+
+        @Option(names = "--without-root-key", description = "Leave out the root CA's key, which no node needs.")
+        boolean withoutRootKey;
 
         @Override
         public void run() {
             Path file = Files.isDirectory(source) ? new ServerHome(source).controllerFile() : source;
-            if (NetworkRestore.isArchive(target)) {
+            if (!recipients.isEmpty() || NetworkRestore.isArchive(target)) {
                 archive(file);
                 return;
             }
@@ -51,9 +67,14 @@ final class BackupCommands {
                     + ". In an HA cluster, never restore a single member: add it again with an empty data directory");
             System.err.println("warning: this folder has only the data, which is useless without the PKI and the config"
                     + " file: for one archive with all three, choose a name that ends in .zip");
+            if (target.toString().endsWith(".age")) {
+                System.err.println("warning: it is not encrypted: add --encrypt-to");
+            }
         }
 
         private void archive(Path file) {
+            Optional<Recipients> keys =
+                    recipients.isEmpty() ? Optional.empty() : Optional.of(Recipients.of(recipients));
             NetworkBackup backup = new NetworkBackup(file);
             ServerHome home = new ServerHome(file.toAbsolutePath().resolveSibling(""));
             if (home.exists()) {
@@ -62,14 +83,33 @@ final class BackupCommands {
                     backup.addRouter(home.routerFile());
                 }
             }
+            List<Path> leftOut = withoutRootKey ? backup.leaveOutRootKeys() : List.of();
             Progress progress = Progress.of("backing up");
             try (progress) {
-                backup.writeTo(target);
+                backup.writeTo(target, keys);
             }
             backup.notes().forEach(note -> System.err.println("warning: " + note));
             System.out.println("backup written to " + target
-                    + ". It holds the network's private keys: keep it secret, on another machine");
-            System.out.println("to restore it: " + command("controller restore", target) + " FOLDER");
+                    + (keys.isPresent()
+                            ? ". It is encrypted: keep it and the private key on other machines"
+                            : ". It holds the network's private keys: keep it secret, on another machine, or use"
+                                    + " --encrypt-to"));
+            leftOut.forEach(key -> System.out.println("left out " + key + ": keep a copy offline"));
+            System.out.println("to restore it: " + command("controller restore", target) + " FOLDER"
+                    + (keys.isPresent() ? " --decrypt-with KEY-FILE" : ""));
+        }
+    }
+
+    /** For the commands that read a backup. */
+    static final class Decryption {
+        @Option(
+                names = "--decrypt-with",
+                paramLabel = "FILE",
+                description = "File with the age private key of an encrypted backup. May be repeated.")
+        List<Path> files = List.of();
+
+        PrivateKeys keys() {
+            return PrivateKeys.read(files);
         }
     }
 
@@ -86,9 +126,13 @@ final class BackupCommands {
                 description = "New or empty folder. The config files will point at it.")
         Path folder = Path.of("");
 
+        @Mixin
+        Decryption decryption = new Decryption();
+
         @Override
         public void run() {
-            Path file = Progress.during("restoring", () -> NetworkRestore.restore(archive, folder));
+            PrivateKeys keys = decryption.keys();
+            Path file = Progress.during("restoring", () -> NetworkRestore.restore(archive, keys, folder));
             System.out.println("restored to " + folder + ". Access that was revoked since the backup is valid again");
             try {
                 if (ControllerConfigReader.read(file).cluster().host().isPresent()) {

@@ -8,6 +8,7 @@ import io.zitipekko.command.Table;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
+import io.zitipekko.node.age.PrivateKeys;
 import io.zitipekko.node.controller.ControllerImport;
 import io.zitipekko.node.controller.ControllerInit;
 import io.zitipekko.node.controller.ControllerNode;
@@ -106,13 +107,19 @@ public final class ControllerCommand {
                 description = "A newer backup, or the data directory of a stopped controller.")
         Path folder = Path.of("");
 
+        @Mixin
+        BackupCommands.Decryption decryption = new BackupCommands.Decryption();
+
         @Override
         public void run() {
+            PrivateKeys keys = decryption.keys();
             List<StoreComparison.Difference> differences = Progress.during(
                     "comparing",
                     () -> NetworkRestore.withData(
                             backup,
-                            older -> NetworkRestore.withData(folder, newer -> StoreComparison.between(older, newer))));
+                            keys,
+                            older -> NetworkRestore.withData(
+                                    folder, keys, newer -> StoreComparison.between(older, newer))));
             Table table = new Table("SINCE THEN", "KIND", "ID", "NAME", "FIELDS");
             differences.forEach(
                     one -> table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));

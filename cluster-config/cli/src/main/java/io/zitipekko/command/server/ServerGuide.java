@@ -46,6 +46,7 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
             lines.add("");
             lines.add("At the dashboard or from elsewhere, log in as '" + RunningServer.ADMINISTRATOR
                     + "' with the password in " + home.passwordFile() + ".");
+            lines.add("Move " + home.folder().resolve("pki/root-ca/keys") + " offline: no node needs the root key.");
         }
         System.out.println(String.join(System.lineSeparator(), lines));
         if (MinimalConfigs.isLoopback(api)) {

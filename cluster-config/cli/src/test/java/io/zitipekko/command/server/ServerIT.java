@@ -5,6 +5,7 @@ import static io.zitipekko.command.CommandLines.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandLines;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -127,7 +129,12 @@ class ServerIT {
         String password = Files.readString(home.resolve("admin-password")).strip();
 
         assertThat(firstOutput)
-                .contains("localhost:" + PORT, "localhost:" + (PORT + 1), "You are logged in", "invite")
+                .contains(
+                        "localhost:" + PORT,
+                        "localhost:" + (PORT + 1),
+                        "You are logged in",
+                        "invite",
+                        "root-ca/keys offline")
                 .doesNotContain(password);
         assertThat(mode(home.resolve("admin-password"))).isEqualTo("rw-------");
         assertThat(mode(home.resolve("server-admin.json"))).isEqualTo("rw-------");
@@ -194,7 +201,7 @@ class ServerIT {
     }
 
     @Test
-    void anArchiveAloneRestoresTheNetworkElsewhere() throws IOException, InterruptedException {
+    void anEncryptedArchiveWithoutTheRootKeyRestoresTheNetworkElsewhere() throws Exception {
         ZitiIdentityFile identity = ZitiIdentityFile.read(up("db1", invite("db1")));
         for (String entity : List.of(
                 "service echo",
@@ -206,11 +213,25 @@ class ServerIT {
         }
         Path archive = folder.resolve("backup.zip");
         run("controller", "backup", home.toString(), archive.toString());
+        KeyPair pair = new X25519KeyPairGenerator().generateKeyPair();
+        String key = "--decrypt-with="
+                + Files.write(folder.resolve("key"), pair.getPrivate().getEncoded());
+        String encrypted = machine("backup.zip.age");
+        assertThat(run(
+                        "controller",
+                        "backup",
+                        home.toString(),
+                        encrypted,
+                        "--encrypt-to=" + pair.getPublic(),
+                        "--without-root-key"))
+                .contains("left out " + home.resolve("pki/root-ca/keys/root-ca.key"));
         end(server);
         StoreCopy.delete(home);
         home = folder.resolve("else where");
 
-        run("controller", "restore", archive.toString(), home.toString());
+        assertThat(refusal("controller", "restore", encrypted, home.toString())).contains("is encrypted");
+        run("controller", "restore", encrypted, home.toString(), key);
+        run("controller", "restore", archive.toString(), machine("whole"));
         String config = Files.readString(home.resolve("controller.yml"));
         assertThat(refusal("server", "--home", home.toString(), "--address", "other.example.net"))
                 .contains("has the address localhost:" + PORT);
@@ -227,10 +248,12 @@ class ServerIT {
         }
         assertThat(home.resolve("controller.yml")).hasContent(config);
         assertThat(mode(archive)).isEqualTo("rw-------");
-        assertThat(mode(home.resolve("pki/root-ca/keys/root-ca.key"))).isEqualTo("rw-------");
+        assertThat(home.resolve("pki/root-ca/keys")).doesNotExist();
+        up("after the restore", invite("carol"));
+        assertThat(mode(folder.resolve("whole/pki/root-ca/keys/root-ca.key"))).isEqualTo("rw-------");
         assertThat(refusal("controller", "restore", archive.toString(), home.toString()))
                 .contains("is not empty");
-        assertThat(run("controller", "compare", archive.toString(), archive.toString())
+        assertThat(run("controller", "compare", archive.toString(), encrypted, key)
                         .lines())
                 .hasSize(1);
     }

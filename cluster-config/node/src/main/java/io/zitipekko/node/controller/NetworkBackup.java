@@ -3,22 +3,27 @@ package io.zitipekko.node.controller;
 import io.zitipekko.config.ConfigPaths;
 import io.zitipekko.config.ControllerConfigReader;
 import io.zitipekko.node.NodeException;
+import io.zitipekko.node.age.Recipients;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,10 +40,16 @@ public final class NetworkBackup {
     static final String CONTROLLER_FILE = "controller.yml";
     static final String ROUTER_FILE = "router.yml";
 
+    private static final int MAX_PEM = 1 << 20;
+
     private final Path data;
     // Both by their names in the archive.
     private final Map<String, String> configs = new TreeMap<>();
     private final Map<String, Path> files = new TreeMap<>();
+    /** Those that a config file names. */
+    private final Set<Path> needed = new HashSet<>();
+
+    private final Set<Path> leftOut = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
 
     public NetworkBackup(Path controllerFile) {
@@ -56,6 +67,36 @@ public final class NetworkBackup {
         files.put(String.valueOf(file.getFileName()), file);
     }
 
+    /**
+     * Takes the keys of root CAs out of the files added so far, and returns their paths.
+     *
+     * @throws NodeException if a node needs such a key
+     */
+    public List<Path> leaveOutRootKeys() {
+        Map<Path, String> texts = new TreeMap<>();
+        for (Path file : files.values()) {
+            try {
+                texts.put(file, Files.size(file) > MAX_PEM ? "" : SavedText.readAscii(file, MAX_PEM));
+            } catch (IOException e) {
+                throw new NodeException("cannot read " + file + ": " + Explanation.of(e), e);
+            }
+        }
+        configs.forEach((name, text) -> texts.put(Path.of(name), text));
+        RootKeys roots = new RootKeys(texts);
+        List<Path> keys = texts.keySet().stream()
+                .filter(file -> roots.isIn(file, texts.getOrDefault(file, "")))
+                .toList();
+        for (Path key : keys) {
+            if (needed.contains(key) || configs.containsKey(key.toString())) {
+                throw new NodeException("the root key in " + key + " cannot be left out, because a config file uses"
+                        + " it: sign with an intermediate CA, or encrypt the backup instead");
+            }
+        }
+        leftOut.addAll(keys);
+        files.values().removeAll(keys);
+        return keys;
+    }
+
     /** The name of a path from a config file in the archive; empty if the archive does not get it. */
     private Optional<String> include(Path named) {
         Path path = absolute(named);
@@ -65,6 +106,7 @@ public final class NetworkBackup {
         }
         if (Files.isRegularFile(path)) {
             files.put(name(path), path);
+            needed.add(path);
             includePki(path);
             return Optional.of(name(path));
         }
@@ -139,50 +181,52 @@ public final class NetworkBackup {
                 .collect(Collectors.joining("/"));
     }
 
-    /** Only its owner can read the archive, and it appears only when it is complete. */
-    public void writeTo(Path archive) {
+    /** Only its owner can read the archive, and it appears only when it is complete. No other copy is written. */
+    public void writeTo(Path archive, Optional<Recipients> recipients) {
         if (Files.exists(archive, LinkOption.NOFOLLOW_LINKS)) {
             throw new NodeException(archive + " already exists: choose another name");
         }
-        try {
-            Path work = Files.createTempDirectory(absolute(archive).resolveSibling(""), ".backup");
-            try {
-                Path copy = work.resolve("data");
-                StoreCopy.copy(data, copy);
-                Path part = Files.createTempFile(work, "archive", "");
-                zip(copy, part);
-                WholeFile.move(part, archive);
-            } finally {
-                StoreCopy.delete(work);
+        StoreCopy.requireOutside(data, archive);
+        try (StoreView view = StoreView.of(data);
+                WorkFolder work = new WorkFolder(absolute(archive).resolveSibling(""), ".backup")) {
+            Path part = work.path().resolve("archive");
+            try (FileChannel file = work.create(part)) {
+                zip(view, recipients.isPresent() ? recipients.get().encrypting(file) : file);
             }
+            // The encryption has written its last chunk only when it has closed the file.
+            try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
+                file.force(true);
+            }
+            WholeFile.move(part, archive);
         } catch (IOException | UncheckedIOException e) {
             throw new NodeException("cannot write " + archive + ": " + Explanation.of(e), e);
         }
     }
 
-    private void zip(Path copyOfData, Path archive) throws IOException {
-        Map<String, Path> all = new TreeMap<>(files);
-        try (Stream<Path> copied = Files.walk(copyOfData)) {
-            copied.forEach(path -> all.put(name(data.resolve(copyOfData.relativize(path))), path));
-        }
-        try (FileChannel channel = FileChannel.open(archive, StandardOpenOption.WRITE);
-                ZipOutputStream zip =
-                        new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)))) {
+    private void zip(StoreView view, WritableByteChannel archive) throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(archive)))) {
             for (Map.Entry<String, String> config : configs.entrySet()) {
                 zip.putNextEntry(new ZipEntry(config.getKey()));
                 zip.write(config.getValue().getBytes(StandardCharsets.UTF_8));
             }
-            for (Map.Entry<String, Path> file : all.entrySet()) {
-                boolean folder = Files.isDirectory(file.getValue());
-                zip.putNextEntry(new ZipEntry(file.getKey() + (folder ? "/" : ""))
-                        .setLastModifiedTime(Files.getLastModifiedTime(file.getValue())));
-                if (!folder) {
-                    Files.copy(file.getValue(), zip);
+            for (Path folder : view.folders()) {
+                zip.putNextEntry(new ZipEntry(name(data.resolve(folder)) + "/"));
+            }
+            Map<String, Path> others = new TreeMap<>(files);
+            for (StoreView.File file : view.files()) {
+                String name = name(data.resolve(file.path()));
+                // A config file may name a PKI in the data directory.
+                others.remove(name);
+                if (!leftOut.contains(data.resolve(file.path()))) {
+                    zip.putNextEntry(new ZipEntry(name).setLastModifiedTime(file.modified()));
+                    file.content().writeTo(zip);
                 }
             }
-            zip.finish();
-            zip.flush();
-            channel.force(true);
+            for (Map.Entry<String, Path> file : others.entrySet()) {
+                zip.putNextEntry(
+                        new ZipEntry(file.getKey()).setLastModifiedTime(Files.getLastModifiedTime(file.getValue())));
+                Files.copy(file.getValue(), zip);
+            }
         }
     }
 

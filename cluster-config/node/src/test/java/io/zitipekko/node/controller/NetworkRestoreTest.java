@@ -3,6 +3,7 @@ package io.zitipekko.node.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.node.age.PrivateKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +35,8 @@ class NetworkRestoreTest {
                 "# 🔑 mine\r\nidentity: {cert: &c %s, server_cert: *c, ca: 'pem:x'} # too\r\nname: pki/a.pem\r\n";
         Path target = folder.resolve("target");
 
-        Path restored = NetworkRestore.restore(archive(config.replace("%s", "pki/a.pem"), "pki/a.pem"), target);
+        Path restored = NetworkRestore.restore(
+                archive(config.replace("%s", "pki/a.pem"), "pki/a.pem"), PrivateKeys.NONE, target);
 
         assertThat(Files.readString(restored))
                 .isEqualTo(config.replace("%s", "\"" + target.resolve("pki/a.pem") + "\""));
@@ -47,7 +49,8 @@ class NetworkRestoreTest {
                 "../../../outside", "pki/../../x", folder.resolve("outside").toString(), "..\\x")) {
             Path archive = archive("v: 3", name);
 
-            assertThatThrownBy(() -> NetworkRestore.restore(archive, target)).hasMessageContaining("leads outside");
+            assertThatThrownBy(() -> NetworkRestore.restore(archive, PrivateKeys.NONE, target))
+                    .hasMessageContaining("leads outside");
 
             assertThat(target).isEmptyDirectory();
             assertThat(folder.resolve("outside")).doesNotExist();
@@ -59,7 +62,7 @@ class NetworkRestoreTest {
         Path archive = archive("v: 3", "data/network");
         Files.write(archive, Arrays.copyOf(Files.readAllBytes(archive), 100));
 
-        assertThatThrownBy(() -> NetworkRestore.restore(archive, folder.resolve("target")))
+        assertThatThrownBy(() -> NetworkRestore.restore(archive, PrivateKeys.NONE, folder.resolve("target")))
                 .hasMessageContaining("not an intact archive");
     }
 }

@@ -519,7 +519,8 @@ class HighAvailabilityIT {
                 .hasMessageContaining("already reached index")
                 .hasMessageContaining("remove this controller from the cluster, empty the folder, and add it again");
 
-        NetworkMarker.markBackup(controllers.dataDir("n2"));
+        Path copy = controllers.dataDir("n2");
+        Files.write(copy.resolve(NetworkMarker.FILE), NetworkMarker.ofBackup(copy));
         assertThatThrownBy(() -> controllers.restart("n2")).hasMessageContaining("is a backup");
         List.of("n1", "n3").forEach(controllers::stop);
         SoleMember.of(controllers.dataDir("n2"), "", new Member("n2", "127.0.0.1:1"));

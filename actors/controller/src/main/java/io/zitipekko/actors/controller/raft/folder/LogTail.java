@@ -57,17 +57,14 @@ public final class LogTail {
      * Whether {@link #repair} would accept a copy. A log that is written meanwhile is copied in pieces, and one of them may
      * be older than the next.
      */
-    public static boolean accepts(Path segments) throws IOException {
-        try (DirectoryStream<Path> open = Files.newDirectoryStream(segments, "log_inprogress_*")) {
-            for (Path segment : open) {
-                byte[] bytes = Files.readAllBytes(segment);
-                int broken = brokenRecord(bytes);
-                if (broken >= 0 && !cutOff(bytes, broken)) {
-                    return false;
-                }
-            }
-        }
-        return true;
+    public static boolean accepts(byte[] openSegment) {
+        int broken = brokenRecord(openSegment);
+        return broken < 0 || cutOff(openSegment, broken);
+    }
+
+    /** Whether the log appends to this file. */
+    public static boolean isOpenSegment(Path file) {
+        return String.valueOf(file.getFileName()).startsWith("log_inprogress_");
     }
 
     private static void repairSegment(Path segment) throws IOException {

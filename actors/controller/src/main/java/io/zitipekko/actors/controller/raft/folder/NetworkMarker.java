@@ -16,7 +16,7 @@ import java.util.UUID;
  * The file {@code network} of a data directory. It names the network, the node and the history that the folder belongs to.
  */
 public final class NetworkMarker {
-    static final String FILE = "network";
+    public static final String FILE = "network";
 
     private static final String LOG = "network";
     private static final String NODE = "node";
@@ -115,18 +115,12 @@ public final class NetworkMarker {
         return values.getProperty(BACKUP) != null;
     }
 
-    /**
-     * Marks a copy of a data directory, because one of several controllers must not go on with it. Does nothing when it has
-     * no marker.
-     */
-    public static void markBackup(Path folder) throws IOException {
-        Path file = folder.resolve(FILE);
-        if (Files.exists(file)) {
-            Properties values = new Properties();
-            values.load(new StringReader(Files.readString(file)));
-            values.setProperty(BACKUP, "true");
-            new NetworkMarker(folder, values).write();
-        }
+    /** The marker for a copy of this data directory. One of several controllers must not go on with a copy. */
+    public static byte[] ofBackup(Path folder) throws IOException {
+        Properties values = new Properties();
+        values.load(new StringReader(Files.readString(folder.resolve(FILE))));
+        values.setProperty(BACKUP, "true");
+        return new NetworkMarker(folder, values).content();
     }
 
     /** The copy is this controller's data from now on. */
@@ -226,10 +220,14 @@ public final class NetworkMarker {
     }
 
     private void write() throws IOException {
+        DurableFile.replace(folder.resolve(FILE), content());
+    }
+
+    private byte[] content() {
         StringBuilder text = new StringBuilder("# Which network's model this folder holds. Do not edit.\n");
         for (String key : values.stringPropertyNames().stream().sorted().toList()) {
             text.append(key).append('=').append(values.getProperty(key)).append('\n');
         }
-        DurableFile.replace(folder.resolve(FILE), text.toString().getBytes(StandardCharsets.UTF_8));
+        return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

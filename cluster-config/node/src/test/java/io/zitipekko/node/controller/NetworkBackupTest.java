@@ -1,0 +1,167 @@
+package io.zitipekko.node.controller;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
+import io.zitipekko.local.ServerHome;
+import io.zitipekko.node.age.PrivateKeys;
+import io.zitipekko.node.age.Recipients;
+import io.zitipekko.transport.address.TransportAddress;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NetworkBackupTest {
+    private static final String SEGMENT = "ctrl1-data/raft/group/current/log_0-9";
+    private static final String ROOT_KEY = "pki/root-ca/keys/root-ca.key";
+
+    @TempDir
+    Path folder;
+
+    private Path home;
+    private Path config;
+    private Path archive;
+    private Path target;
+    private Recipients recipients;
+    private PrivateKeys keys;
+
+    @BeforeEach
+    void createNetwork() throws Exception {
+        home = folder.resolve("net");
+        new ServerHome(home).create(TransportAddress.tls("localhost", 1280), 3022, "password");
+        config = home.resolve("controller.yml");
+        byte[] log = new byte[200_000];
+        new Random(1).nextBytes(log);
+        Files.createDirectories(home.resolve(SEGMENT).getParent());
+        Files.write(home.resolve(SEGMENT), log);
+        archive = Files.createDirectory(folder.resolve("backups")).resolve("net.zip.age");
+        target = folder.resolve("target");
+        KeyPair pair = new X25519KeyPairGenerator().generateKeyPair();
+        recipients = Recipients.of(List.of(pair.getPublic().toString()));
+        keys = PrivateKeys.read(
+                List.of(Files.write(folder.resolve("key"), pair.getPrivate().getEncoded())));
+    }
+
+    private static List<String> files(Path top) {
+        try (Stream<Path> all = Files.walk(top)) {
+            return all.filter(Files::isRegularFile)
+                    .map(file -> top.relativize(file).toString())
+                    .toList();
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void anEncryptedArchiveIsTheOnlyFileWrittenAndRestoresEverything() throws IOException {
+        new NetworkBackup(config).writeTo(archive, Optional.of(recipients));
+        NetworkRestore.restore(archive, keys, target);
+
+        assertThat(files(archive.getParent())).containsExactly("net.zip.age");
+        assertThat(Files.readString(archive, ISO_8859_1)).doesNotContain("controller.yml");
+        assertThat(target.resolve(SEGMENT)).hasSameBinaryContentAs(home.resolve(SEGMENT));
+        assertThat(target.resolve(ROOT_KEY)).hasSameBinaryContentAs(home.resolve(ROOT_KEY));
+    }
+
+    @Test
+    void aComparisonUnpacksNoKeyAndLeavesNothing() {
+        new NetworkBackup(config).writeTo(archive, Optional.of(recipients));
+
+        Path unpacked = NetworkRestore.withData(archive, keys, data -> {
+            assertThat(files(data.getParent())).containsExactly(SEGMENT);
+            return data.getParent();
+        });
+
+        assertThat(unpacked).doesNotExist();
+    }
+
+    @Test
+    void aChangeInTheLastByteRestoresNothing() throws IOException {
+        new NetworkBackup(config).writeTo(archive, Optional.of(recipients));
+        byte[] bytes = Files.readAllBytes(archive);
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(archive, bytes);
+
+        assertThatThrownBy(() -> NetworkRestore.restore(archive, keys, target)).hasMessageContaining("was changed");
+
+        assertThat(target).isEmptyDirectory();
+    }
+
+    @Test
+    void anArchiveThatWasTruncatedBeforeItsEncryptionRestoresNothing() throws IOException {
+        new NetworkBackup(config).writeTo(archive, Optional.of(recipients));
+        byte[] zip;
+        try (InputStream clear = keys.open(archive)) {
+            zip = clear.readAllBytes();
+        }
+        int lastEntry = new String(zip, ISO_8859_1).lastIndexOf("PK\3\4");
+        for (int size : List.of(lastEntry, zip.length / 2)) {
+            try (OutputStream out = Channels.newOutputStream(
+                    recipients.encrypting(Channels.newChannel(Files.newOutputStream(archive))))) {
+                out.write(zip, 0, size);
+            }
+
+            assertThatThrownBy(() -> NetworkRestore.restore(archive, keys, target))
+                    .hasMessageContaining("not an intact archive");
+            assertThat(target).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void theRootKeyIsLeftOutUnderAnyNameAndInAnyForm() throws IOException {
+        Path copy = Files.copy(home.resolve(ROOT_KEY), home.resolve("pki/intermediate-ca/keys/spare"));
+        Path encrypted = Files.writeString(home.resolve(ROOT_KEY + ".gpg"), "encrypted");
+        NetworkBackup backup = new NetworkBackup(config);
+
+        assertThat(backup.leaveOutRootKeys()).containsExactlyInAnyOrder(home.resolve(ROOT_KEY), copy, encrypted);
+        backup.writeTo(archive, Optional.empty());
+        NetworkRestore.restore(archive, PrivateKeys.NONE, target);
+
+        assertThat(files(target))
+                .filteredOn(file -> file.contains("/keys/"))
+                .containsExactlyInAnyOrder(
+                        "pki/intermediate-ca/keys/intermediate-ca.key", "pki/intermediate-ca/keys/ctrl1.key");
+    }
+
+    @Test
+    void aRootKeyThatTheControllerSignsWithCannotBeLeftOut() throws IOException {
+        String text =
+                Files.readString(config).replace("intermediate-ca/certs/intermediate-ca", "root-ca/certs/root-ca");
+        String named =
+                home.resolve("pki/intermediate-ca/keys/intermediate-ca.key").toString();
+        String inline = "pem:" + Files.readString(home.resolve(ROOT_KEY)).replace("\n", "\\n");
+        for (String key : List.of(home.resolve(ROOT_KEY).toString(), inline)) {
+            Files.writeString(config, text.replace(named, key));
+
+            assertThatThrownBy(() -> new NetworkBackup(config).leaveOutRootKeys())
+                    .hasMessageContaining("cannot be left out");
+        }
+    }
+
+    @Test
+    void aSlowBackupKeepsTheFilesThatTheLogDeletesMeanwhile() throws IOException {
+        byte[] segment = Files.readAllBytes(home.resolve(SEGMENT));
+        ByteArrayOutputStream copy = new ByteArrayOutputStream();
+
+        try (StoreView view = StoreView.of(home.resolve("ctrl1-data"))) {
+            Files.delete(home.resolve(SEGMENT));
+            view.files().get(0).content().writeTo(copy);
+        }
+
+        assertThat(copy.toByteArray()).isEqualTo(segment);
+    }
+}
