@@ -30,9 +30,12 @@ public final class PackagedJars {
     private static final Pattern PLATFORM =
             Pattern.compile("linux|windows|win32|mac|osx|darwin|aix|sunos|bsd|armv6|arm64|aarch");
 
-    /** Ratis brings the whole of Netty and gRPC. Its messages travel over Artery here, so it needs only Netty's buffers. */
+    /**
+     * Ratis brings the whole of Netty and gRPC, with a second BoringSSL. Its messages travel over Artery here, so it needs only Netty's buffers.
+     * Pekko's serializer brings LZ4, which no setting of ours turns on, and which also works without its native library.
+     */
     private static final Pattern UNUSED = Pattern.compile(
-            "ratis[_./]thirdparty[_./](netty|io[_./](grpc|perfmark|netty/(handler|channel|resolver|bootstrap|internal)))");
+            "liblz4-java|ratis[_./]thirdparty[_./](netty|io[_./](grpc|perfmark|netty/(handler|channel|resolver|bootstrap|internal)))");
 
     /** Our own classes stay as they were tested. Below META-INF are classes for newer JDKs than ASM may know. */
     private static final Pattern STRIPPED = Pattern.compile("(?!io/zitipekko/|META-INF/).*\\.class");

@@ -1,5 +1,7 @@
 package io.zitipekko.transport.secret;
 
+import static io.zitipekko.transport.secret.Libsodium.LAZYSODIUM;
+
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -46,14 +48,14 @@ public final class KeyExchange implements AutoCloseable {
     public static KeyExchange generate() {
         Libsodium.require();
         KeyExchange pair = new KeyExchange();
-        check(Libsodium.crypto_kx_keypair(pair.publicKey, pair.secretKey), "key generation failed");
+        check(LAZYSODIUM.crypto_kx_keypair(pair.publicKey, pair.secretKey), "key generation failed");
         return pair;
     }
 
     /** The key pair derived from a 32-byte seed, for test vectors. */
     static KeyExchange ofSeed(byte[] seed) {
         KeyExchange pair = new KeyExchange();
-        check(Libsodium.crypto_kx_seed_keypair(pair.publicKey, pair.secretKey, seed), "key generation failed");
+        check(LAZYSODIUM.crypto_kx_seed_keypair(pair.publicKey, pair.secretKey, seed), "key generation failed");
         return pair;
     }
 
@@ -76,7 +78,7 @@ public final class KeyExchange implements AutoCloseable {
         byte[] rx = new byte[Libsodium.KEY_BYTES];
         byte[] tx = new byte[Libsodium.KEY_BYTES];
         check(
-                Libsodium.crypto_kx_client_session_keys(rx, tx, publicKey, usableSecret(), checkedPeer(hostPublicKey)),
+                LAZYSODIUM.crypto_kx_client_session_keys(rx, tx, publicKey, usableSecret(), checkedPeer(hostPublicKey)),
                 "the host's public key is refused: it is a weak key that yields no secret");
         return new SessionKeys(rx, tx);
     }
@@ -91,7 +93,7 @@ public final class KeyExchange implements AutoCloseable {
         byte[] rx = new byte[Libsodium.KEY_BYTES];
         byte[] tx = new byte[Libsodium.KEY_BYTES];
         check(
-                Libsodium.crypto_kx_server_session_keys(
+                LAZYSODIUM.crypto_kx_server_session_keys(
                         rx, tx, publicKey, usableSecret(), checkedPeer(dialerPublicKey)),
                 "the dialer's public key is refused: it is a weak key that yields no secret");
         return new SessionKeys(rx, tx);
@@ -105,7 +107,7 @@ public final class KeyExchange implements AutoCloseable {
     byte[] sharedSecret(byte[] peerPublicKey) {
         byte[] shared = new byte[Libsodium.KEY_BYTES];
         check(
-                Libsodium.crypto_scalarmult_curve25519(shared, usableSecret(), checkedPeer(peerPublicKey)),
+                LAZYSODIUM.crypto_scalarmult(shared, usableSecret(), checkedPeer(peerPublicKey)),
                 "the peer's public key is refused: it is a weak key that yields no secret");
         return shared;
     }

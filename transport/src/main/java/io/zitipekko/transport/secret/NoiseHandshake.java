@@ -1,5 +1,7 @@
 package io.zitipekko.transport.secret;
 
+import static io.zitipekko.transport.secret.Libsodium.LAZYSODIUM;
+
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -80,7 +82,7 @@ public final class NoiseHandshake {
         byte[] publicKey = ephemeral.publicKey();
         mixEphemeral(publicKey);
         byte[] sealed = new byte[payload.length + TAG_BYTES];
-        Libsodium.crypto_aead_chacha20poly1305_ietf_encrypt(
+        LAZYSODIUM.crypto_aead_chacha20poly1305_ietf_encrypt(
                 sealed, null, payload, payload.length, hash, hash.length, null, NONCE, key);
         mixHash(sealed);
         ended = false;
@@ -105,7 +107,7 @@ public final class NoiseHandshake {
         }
         byte[] sealed = Arrays.copyOfRange(message, publicKey.length, message.length);
         byte[] payload = new byte[sealed.length - TAG_BYTES];
-        if (Libsodium.crypto_aead_chacha20poly1305_ietf_decrypt(
+        if (LAZYSODIUM.crypto_aead_chacha20poly1305_ietf_decrypt(
                         payload, null, null, sealed, sealed.length, hash, hash.length, NONCE, key)
                 != 0) {
             return Optional.empty();
