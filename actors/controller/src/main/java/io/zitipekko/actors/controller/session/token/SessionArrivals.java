@@ -83,7 +83,7 @@ public final class SessionArrivals {
         Waiting entry = new Waiting(missing, new CompletableFuture<>());
         waiting.add(entry);
         // The change may have arrived before the entry was there.
-        wake();
+        wake(entry);
         return entry.arrived()
                 .completeOnTimeout(null, LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                 .whenCompleteAsync((none, failure) -> waiting.remove(entry), executor);
@@ -118,10 +118,12 @@ public final class SessionArrivals {
     }
 
     private void wake() {
-        for (Waiting entry : waiting) {
-            if (entry.sessions().stream().noneMatch(this::expected)) {
-                entry.arrived().complete(null);
-            }
+        waiting.forEach(this::wake);
+    }
+
+    private void wake(Waiting entry) {
+        if (entry.sessions().stream().noneMatch(this::expected)) {
+            entry.arrived().complete(null);
         }
     }
 

@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
@@ -44,6 +45,8 @@ public final class IdentityProvider implements AutoCloseable {
             KeyFetchSettings.DEFAULT
                     .with()
                     .blockPrivateAddresses(true)
+                    // The first download loads OkHttp, which can take a busy machine longer than the default.
+                    .timeout(Duration.ofSeconds(30))
                     .allowedIps(List.of(AddressRange.parse("127.0.0.0/8")))
                     .build(),
             host -> List.of(InetAddress.getLoopbackAddress()),

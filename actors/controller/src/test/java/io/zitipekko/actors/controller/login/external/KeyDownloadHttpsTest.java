@@ -32,9 +32,6 @@ import org.junit.jupiter.api.Test;
 /** Keys come over HTTPS only from who proves the name in the address. The server stands on loopback. */
 final class KeyDownloadHttpsTest {
     private static final Duration DAY = Duration.ofDays(1);
-    /** The first handshake of a JVM takes seconds on a busy machine. */
-    private static final Duration PATIENT = Duration.ofSeconds(30);
-
     private static final CertificateAuthority ROOT = root("provider");
 
     private HttpsServer server;
@@ -81,7 +78,7 @@ final class KeyDownloadHttpsTest {
 
     private static KeyDownload download(Supplier<CertificateAuthority> trusted) {
         return new KeyDownload(new KeyFetch(
-                IdentityProvider.LOOPBACK.settings().withTimeout(PATIENT),
+                IdentityProvider.LOOPBACK.settings(),
                 IdentityProvider.knowing("127.0.0.1"),
                 () -> SystemRoots.under(List.of(trusted.get().certificate())),
                 IdentityProvider::onlyLoopback));

@@ -36,7 +36,7 @@ final class SignerKeysTest {
                 }
                 return download.get(address);
             },
-            Duration.ofSeconds(5),
+            IdentityProvider.LOOPBACK.settings().timeout(),
             new BoundedWork(waiting::add, 10, "fetching"),
             () -> now);
 
