@@ -106,6 +106,7 @@ final class FabricRouterResource extends EntityResource<EdgeRouter> {
                 .disabled(fields.bool("disabled", EdgeRouter::disabled, false))
                 .appData(before == null ? Map.of() : before.appData())
                 .configs(RouterFields.configs(fields))
+                .allowedNames(RouterFields.allowedNames(fields))
                 .ctrlChanListeners(RouterFields.ctrlChanListeners(fields))
                 .verified(fingerprint != null)
                 .fingerprint(fingerprint)

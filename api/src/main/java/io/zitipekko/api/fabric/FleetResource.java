@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Fleet;
 import io.zitipekko.actors.model.entity.FleetBuilder;
 import io.zitipekko.actors.model.id.FleetId;
+import io.zitipekko.actors.model.type.AllowedNames;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Fleets;
 import io.zitipekko.api.entity.Shapes;
@@ -78,6 +79,7 @@ final class FleetResource extends EntityResource<Fleet> {
         List<EdgeRouter> routers = routers(fleet, reading);
         out.put("name", fleet.name());
         out.set("roleAttributes", Shapes.textsOrNull(fleet.roleAttributes()));
+        out.set(AllowedNames.FIELD, Shapes.textsOrNull(fleet.allowedNames()));
         out.put("limit", fleet.limit());
         out.put("expiresAt", Json.date(fleet.expiresAt()));
         out.put("isRevoked", fleet.token() == null);
@@ -103,6 +105,11 @@ final class FleetResource extends EntityResource<Fleet> {
                         new TreeSet<>(fields.texts("roleAttributes", fleet -> List.copyOf(fleet.roleAttributes()))))
                 .limit(fields.required("limit", FleetResource::limit, Fleet::limit))
                 .expiresAt(fields.required("expiresAt", value -> Fields.date("expiresAt", value), Fleet::expiresAt))
+                // Clients of earlier releases do not know the field, so their PUT keeps it.
+                .allowedNames(
+                        before != null && !fields.has(AllowedNames.FIELD)
+                                ? before.allowedNames()
+                                : fields.texts(AllowedNames.FIELD, Fleet::allowedNames))
                 .token(before == null ? secret() : before.token())
                 .rollout(before == null ? null : before.rollout())
                 .build();

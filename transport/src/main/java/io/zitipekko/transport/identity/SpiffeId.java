@@ -14,6 +14,8 @@ import java.util.Optional;
 public record SpiffeId(String trustDomain, String path) {
     private static final String SCHEME = "spiffe:";
     private static final String CONTROLLER_PATH = "/controller/";
+    private static final String ROUTER_PATH = "/router/";
+    private static final String IDENTITY_PATH = "/identity/";
 
     public SpiffeId {
         Objects.requireNonNull(trustDomain, "trustDomain");
@@ -60,7 +62,16 @@ public record SpiffeId(String trustDomain, String path) {
     }
 
     public static SpiffeId identity(String trustDomain, String identityId) {
-        return new SpiffeId(trustDomain, "/identity/" + identityId);
+        return new SpiffeId(trustDomain, IDENTITY_PATH + identityId);
+    }
+
+    /** The name in a router's server certificate. Characters that a SPIFFE id cannot have become underscores. */
+    public static SpiffeId router(String trustDomain, String routerId) {
+        return new SpiffeId(trustDomain, ROUTER_PATH + routerId.replaceAll("[^\\w.-]", "_"));
+    }
+
+    boolean isRouterOrIdentity() {
+        return path.startsWith(ROUTER_PATH) || path.startsWith(IDENTITY_PATH);
     }
 
     @Override

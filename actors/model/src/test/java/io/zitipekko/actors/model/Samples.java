@@ -522,7 +522,8 @@ public final class Samples {
                 new Fleet.Rollout(
                         "restart",
                         List.of("r1"),
-                        Map.of("r2", new Fleet.Before(3, 1, false, List.of(new Fleet.Host("s1", "web", "i1", 2))))));
+                        Map.of("r2", new Fleet.Before(3, 1, false, List.of(new Fleet.Host("s1", "web", "i1", 2))))),
+                List.of());
     }
 
     public static EnrollmentKey enrollmentKey(String id) {

@@ -93,6 +93,7 @@ public final class EdgeRouterResource extends EntityResource<EdgeRouter> {
                 .disabled(fields.bool("disabled", EdgeRouter::disabled, false))
                 .appData(fields.map("appData", EdgeRouter::appData))
                 .configs(RouterFields.configs(fields))
+                .allowedNames(RouterFields.allowedNames(fields))
                 .ctrlChanListeners(RouterFields.ctrlChanListeners(fields))
                 .verified(before != null && before.verified())
                 .fingerprint(before == null ? null : before.fingerprint())

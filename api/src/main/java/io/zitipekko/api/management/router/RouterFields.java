@@ -3,6 +3,7 @@ package io.zitipekko.api.management.router;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.ConfigId;
+import io.zitipekko.actors.model.type.AllowedNames;
 import io.zitipekko.api.management.entity.Fields;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,14 @@ public final class RouterFields {
                 .distinct()
                 .map(config -> Fields.id("configs", config, ConfigId::new))
                 .toList();
+    }
+
+    /** A PUT without the field keeps it, because OpenZiti's tools do not know it. */
+    public static List<String> allowedNames(Fields<EdgeRouter> fields) {
+        EdgeRouter before = fields.before();
+        return before != null && !fields.has(AllowedNames.FIELD)
+                ? before.allowedNames()
+                : fields.texts(AllowedNames.FIELD, EdgeRouter::allowedNames);
     }
 
     /** Addresses at which the router waits for controllers, each with its groups. */

@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.entity.Fleet;
+import io.zitipekko.actors.model.type.AllowedNames;
 import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.Fleets;
 import io.zitipekko.api.client.json.RouterJson;
@@ -36,8 +37,11 @@ public final class RouterShape {
         if (!router.ctrlChanListeners().isEmpty()) {
             out.set("ctrlChanListeners", Json.tree(router.ctrlChanListeners()));
         }
+        // The next two fields are our own. OpenZiti's clients ignore them.
+        if (!router.allowedNames().isEmpty()) {
+            out.set(AllowedNames.FIELD, Json.tree(router.allowedNames()));
+        }
         if (router.fleet() != null) {
-            // Our own field. OpenZiti's clients ignore it.
             String fleet = reading.view()
                     .get(Fleets.TYPE, router.fleet())
                     .map(Fleet::name)

@@ -81,6 +81,7 @@ public final class TransitRouterResource extends EntityResource<EdgeRouter> {
                 .noTraversal(fields.bool("noTraversal", EdgeRouter::noTraversal, false))
                 .disabled(fields.bool("disabled", EdgeRouter::disabled, false))
                 .configs(RouterFields.configs(fields))
+                .allowedNames(RouterFields.allowedNames(fields))
                 .ctrlChanListeners(RouterFields.ctrlChanListeners(fields))
                 .build();
     }

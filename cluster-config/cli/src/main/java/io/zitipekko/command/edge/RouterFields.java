@@ -1,7 +1,9 @@
 package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.AllowedNamesOption;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that edge routers and transit routers share, for create and update. */
@@ -28,8 +30,12 @@ public final class RouterFields {
     @Nullable
     Boolean disabled;
 
+    @Mixin
+    AllowedNamesOption allowedNames = new AllowedNamesOption();
+
     /** Adds the options that the user gave. */
     public Given addTo(ObjectNode body) {
+        allowedNames.addTo(body);
         return new Given(body).put("cost", cost).put("noTraversal", noTraversal).put("disabled", disabled);
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.command.fleet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.AllowedNamesOption;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.RoleAttributes;
@@ -21,6 +22,9 @@ final class CreateFleet implements Runnable {
 
     @Mixin
     RoleAttributes attributes = new RoleAttributes();
+
+    @Mixin
+    AllowedNamesOption allowedNames = new AllowedNamesOption();
 
     @Option(names = "--limit", paramLabel = "N", description = "Maximum number of routers (default: ${DEFAULT-VALUE}).")
     int limit = 50;
@@ -46,6 +50,7 @@ final class CreateFleet implements Runnable {
                 .put("limit", limit)
                 .put("expiresAt", end.toString());
         attributes.orEmpty().forEach(body.putArray("roleAttributes")::add);
+        allowedNames.addTo(body);
         JsonNode made = SavedLogin.load().client().fabric("POST", "fleets", body);
         FleetToken.print(made.path("enrollmentJwt").asText(""), jwt);
         System.err.println("fleet " + name + " accepts up to " + limit + " routers; its token expires at " + end);

@@ -2,6 +2,7 @@ package io.zitipekko.command.fleet;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.AllowedNamesOption;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.RoleAttributes;
@@ -38,6 +39,9 @@ final class UpdateFleet implements Runnable {
     @Mixin
     RoleAttributes attributes = new RoleAttributes();
 
+    @Mixin
+    AllowedNamesOption allowedNames = new AllowedNamesOption();
+
     @Override
     public void run() {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
@@ -51,8 +55,10 @@ final class UpdateFleet implements Runnable {
         if (attributes.given() != null) {
             attributes.orEmpty().forEach(body.putArray("roleAttributes")::add);
         }
+        allowedNames.addTo(body);
         if (body.isEmpty()) {
-            throw new CommandFailure("nothing to update: pass --limit, --expires or --role-attributes");
+            throw new CommandFailure(
+                    "nothing to update: pass --limit, --expires, --role-attributes or --allowed-names");
         }
         ManagementClient client = SavedLogin.load().client();
         client.fabric("PATCH", NamedFleet.path(client, fleet), body);

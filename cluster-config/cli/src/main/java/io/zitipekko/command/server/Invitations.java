@@ -5,10 +5,12 @@ import static io.zitipekko.management.ManagementClient.quoted;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.type.AllowedNames;
 import io.zitipekko.actors.model.type.Ephemeral;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Table;
 import io.zitipekko.management.ManagementClient;
+import io.zitipekko.management.ManagementException;
 import io.zitipekko.transport.text.GoDuration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -87,8 +89,12 @@ record Invitations(ManagementClient client, Consumer<String> note) {
         return jwt(client.create(ENROLLMENTS, body));
     }
 
-    /** The token of a new router that can also host services, or a new token for an existing router. */
-    String router(String name, Invitation wanted) {
+    /**
+     * The token of a new router that can also host services, or a new token for an existing router.
+     *
+     * @param hosts the only names that its certificates may have from now on; empty changes nothing
+     */
+    String router(String name, List<String> hosts, Invitation wanted) {
         Optional<JsonNode> found = named(ROUTERS, name);
         String id;
         if (found.isEmpty()) {
@@ -98,12 +104,14 @@ record Invitations(ManagementClient client, Consumer<String> note) {
             id = client.create(ROUTERS, roles(wanted).put("name", name).put("isTunnelerEnabled", true))
                     .path("id")
                     .asText();
+            fixNames(id, name, hosts);
         } else {
             id = found.get().path("id").asText();
             boolean enrolled = found.get().path("isVerified").asBoolean();
             if (enrolled && !wanted.reEnroll()) {
                 throw enrolled("router", name);
             }
+            fixNames(id, name, hosts);
             if (!wanted.roles().isEmpty()) {
                 client.patch(ROUTERS, id, roles(wanted));
             }
@@ -112,6 +120,27 @@ record Invitations(ManagementClient client, Consumer<String> note) {
                     + (enrolled ? "certificate is revoked" : "earlier tokens no longer work"));
         }
         return refreshed(pending("edgeRouter", id).path(0), wanted);
+    }
+
+    /** Inviting also works while a controller of an earlier release, or OpenZiti's, cannot fix the names. */
+    private void fixNames(String id, String name, List<String> hosts) {
+        if (hosts.isEmpty()) {
+            return;
+        }
+        ObjectNode fields = object().put("name", name);
+        hosts.forEach(fields.putArray(AllowedNames.FIELD)::add);
+        try {
+            client.patch(ROUTERS, id, fields);
+        } catch (ManagementException e) {
+            if (!String.valueOf(e.getMessage()).contains(AllowedNames.UNSUPPORTED)) {
+                throw e;
+            }
+        }
+        if (!client.get(ROUTERS + "/" + id).has(AllowedNames.FIELD)) {
+            note.accept("router '" + name + "' may request other names than " + String.join(", ", hosts)
+                    + ", because a controller cannot fix them: upgrade it, and run 'edge update edge-router"
+                    + " NAME --allowed-names LIST'");
+        }
     }
 
     private static CommandFailure enrolled(String kind, String name) {

@@ -8,6 +8,7 @@ import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TableOutput;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.text.GoDuration;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +69,9 @@ public final class InviteCommand implements Runnable {
     @Option(
             names = "--address",
             paramLabel = "HOST[:PORT]",
-            description = "With --router: where clients and other routers reach it (default port: 3022).")
+            description =
+                    "With --router: where clients and other routers reach it (default port: 3022). Its certificates"
+                            + " can have no other name.")
     String address = "";
 
     @Option(
@@ -139,12 +142,12 @@ public final class InviteCommand implements Runnable {
 
     private String arguments(Invitation wanted) {
         if (router) {
-            String option = address.isEmpty()
-                    ? ""
-                    : " --address "
-                            + Launcher.quoted(AddressOption.read(address, AddressOption.ROUTER_PORT)
-                                    .hostAndPort());
-            return invitations().router(name, wanted) + option;
+            if (address.isEmpty()) {
+                return invitations().router(name, List.of(), wanted);
+            }
+            TransportAddress own = AddressOption.read(address, AddressOption.ROUTER_PORT);
+            return invitations().router(name, List.of(own.host()), wanted) + " --address "
+                    + Launcher.quoted(own.hostAndPort());
         }
         if (uses == null) {
             return invitations().identity(name, wanted);

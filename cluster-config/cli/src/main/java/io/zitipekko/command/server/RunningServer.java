@@ -166,8 +166,10 @@ final class RunningServer {
             // A router that enrolls again keeps the roles that the operator gave it.
             List<String> roles =
                     client.find("edge-routers", "name:" + name).isPresent() ? List.of() : List.of("public");
+            List<String> hosts = Stream.concat(config.csr().dnsNames().stream(), config.csr().ipAddresses().stream())
+                    .toList();
             String token = new Invitations(client, LOG::info)
-                    .router(name, new Invitation(roles, Duration.ofHours(1), true, Optional.empty()));
+                    .router(name, hosts, new Invitation(roles, Duration.ofHours(1), true, Optional.empty()));
             RouterEnrollment.enroll(config, token, Optional.of(login.url()));
         }
         // In a cluster the router may have replaced localhost by the public address, which this machine may not reach.

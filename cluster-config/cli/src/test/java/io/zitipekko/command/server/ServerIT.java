@@ -260,7 +260,9 @@ class ServerIT {
 
     @Test
     void aNetworkStaysStrictUntilAStartSaysOtherwise() throws InterruptedException {
-        assertThat(status()).containsPattern("open +security +not strict");
+        assertThat(status())
+                .containsPattern("open +security +not strict")
+                .doesNotContainPattern("names are not fixed.*'router1'");
 
         end(server);
         serve("--strict");

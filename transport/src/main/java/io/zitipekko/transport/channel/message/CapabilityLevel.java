@@ -22,7 +22,7 @@ public enum CapabilityLevel {
      */
     EXTENDED(3),
 
-    /** Release 0.3.0, in which trust can be withdrawn. */
+    /** Release 0.3.0, in which trust can be withdrawn. A controller applies the allowed names of routers and fleets. */
     GUARDED(4);
 
     /** The level of this build. */

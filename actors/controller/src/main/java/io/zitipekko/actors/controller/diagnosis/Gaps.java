@@ -1,6 +1,9 @@
 package io.zitipekko.actors.controller.diagnosis;
 
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.type.AllowedNames;
+import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.StrictModes;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +23,24 @@ public record Gaps(boolean strict, List<Gap> open) {
     public record Gap(String name, String text) {}
 
     /** One for each kind of gap, in the order of {@code status}. */
-    private static final List<Function<ModelView, Optional<Gap>>> CHECKS = List.of(Gaps::strictMode);
+    private static final List<Function<ModelView, Optional<Gap>>> CHECKS = List.of(Gaps::strictMode, Gaps::routerNames);
 
     public static Gaps of(ModelView view) {
         return new Gaps(
                 StrictModes.isOn(view),
                 CHECKS.stream().flatMap(check -> check.apply(view).stream()).toList());
+    }
+
+    private static Optional<Gap> routerNames(ModelView view) {
+        String routers = Names.some(view.all(EdgeRouters.TYPE).stream()
+                .filter(router -> AllowedNames.of(router, view).isEmpty())
+                .map(EdgeRouter::name));
+        return StrictModes.isOn(view) || routers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Gap(
+                        "names",
+                        "are not fixed for the routers " + routers + ", so these can pose as a controller to OpenZiti's"
+                                + " clients: use --strict, or 'edge update edge-router NAME --allowed-names LIST'"));
     }
 
     private static Optional<Gap> strictMode(ModelView view) {

@@ -66,7 +66,7 @@ public final class Enrollments {
     private final TimeOrderedIds ids;
     private final InstantSource clock;
     private final ThirdPartyEnrollments thirdParties;
-    private final ControllerNames controllers;
+    private final RouterNames names;
     private final FleetEnrollments fleets;
     private final KeyEnrollments keys;
 
@@ -77,6 +77,7 @@ public final class Enrollments {
             EnrollmentTokens tokens,
             PasswordHashing passwords,
             BoundedWork signing,
+            RouterNames names,
             InstantSource clock) {
         this.model = model;
         this.authority = authority;
@@ -87,8 +88,8 @@ public final class Enrollments {
         this.ids = new TimeOrderedIds(clock);
         this.clock = clock;
         this.thirdParties = new ThirdPartyEnrollments(ids, clock);
-        this.controllers = new ControllerNames(settings.controlAddresses());
-        this.fleets = new FleetEnrollments(model, authority, tokens, signing, controllers, clock);
+        this.names = names;
+        this.fleets = new FleetEnrollments(model, authority, tokens, signing, names, clock);
         this.keys = new KeyEnrollments(model, authority, signing, ids, clock);
     }
 
@@ -321,12 +322,12 @@ public final class Enrollments {
             throw EnrollmentException.invalidToken();
         }
         RouterCertificates.requirePresent(clientCsrPem, serverCsrPem);
+        Requests requests = Requests.parse(clientCsrPem, serverCsrPem);
+        names.check(router, requests, model.view(), source);
         // As with OpenZiti, only the request of an edge router must name its id.
-        RouterCertificates certificates = controllers.checked(
-                enrollment.method().equals(METHOD_TROTT)
-                        ? RouterCertificates.sign(authority, router.id(), Requests.parse(clientCsrPem, serverCsrPem))
-                        : RouterCertificates.sign(authority, router.id(), clientCsrPem, serverCsrPem),
-                source);
+        RouterCertificates certificates = enrollment.method().equals(METHOD_TROTT)
+                ? RouterCertificates.sign(authority, router.id(), requests)
+                : RouterCertificates.signOwn(authority, router.id(), requests);
         return new Signed<>(
                 enrollment,
                 new Change.Put<>(

@@ -44,7 +44,7 @@ record FleetEnrollments(
         NetworkCa authority,
         EnrollmentTokens tokens,
         BoundedWork signing,
-        ControllerNames controllers,
+        RouterNames names,
         InstantSource clock) {
     private static final int LONGEST_NAME = 200;
     private static final int MARK = 6;
@@ -77,10 +77,11 @@ record FleetEnrollments(
                     RouterCertificates.requirePresent(clientCsrPem, serverCsrPem);
                     Requests requests = Requests.parse(clientCsrPem, serverCsrPem);
                     RouterId id = idOf(fleet.id(), requests.client().publicKey());
-                    return new Candidate(
-                            fleet,
-                            wanted(requestedName, requests, fleet),
-                            controllers.checked(RouterCertificates.sign(authority, id, requests), source));
+                    String name = wanted(requestedName, requests, fleet);
+                    ModelView view = model.view();
+                    EdgeRouter router = view.get(EdgeRouters.TYPE, id).orElseGet(() -> created(id, name, fleet, view));
+                    names.check(router, requests, view, source);
+                    return new Candidate(fleet, name, RouterCertificates.sign(authority, id, requests));
                 })
                 .thenCompose(candidate -> put(candidate, source, TRIES));
     }
@@ -103,7 +104,9 @@ record FleetEnrollments(
             return CompletableFuture.failedFuture(EnrollmentException.invalidToken());
         }
         EdgeRouter before = view.get(EdgeRouters.TYPE, candidate.id()).orElse(null);
-        EdgeRouter router = (before == null ? created(candidate, view) : before)
+        EdgeRouter router = (before == null
+                        ? created(candidate.id(), candidate.name(), candidate.fleet(), view)
+                        : before)
                 .withCertificate(
                         candidate.certificates().fingerprint(),
                         candidate.certificates().leafPem(),
@@ -134,20 +137,20 @@ record FleetEnrollments(
         return new EnrollmentException(Code.INVALID_ENROLLMENT_NOT_ALLOWED, String.valueOf(refusal.getMessage()));
     }
 
-    private EdgeRouter created(Candidate candidate, ModelView view) {
-        String name = candidate.name();
+    private EdgeRouter created(RouterId id, String wanted, Fleet fleet, ModelView view) {
+        String name = wanted;
         if (view.find(EdgeRouters.TYPE, EdgeRouters.BY_NAME, name).isPresent()) {
-            name += "-" + candidate.id().value().substring(0, MARK);
+            name += "-" + id.value().substring(0, MARK);
         }
         return EdgeRouterBuilder.builder()
-                .id(candidate.id())
+                .id(id)
                 .meta(Meta.created(clock.instant(), Map.of()))
                 .name(name)
-                .roleAttributes(candidate.fleet().roleAttributes())
+                .roleAttributes(fleet.roleAttributes())
                 .appData(Map.of())
                 .configs(List.of())
                 .ctrlChanListeners(Map.of())
-                .fleet(candidate.fleet().id())
+                .fleet(fleet.id())
                 .build();
     }
 

@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.enrollment.Enrollments.EnrolledRouter;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.Csr;
@@ -16,10 +17,9 @@ import java.time.Duration;
  *
  * @param fingerprint fingerprint of the client leaf; it identifies the router
  * @param leafPem the client leaf
- * @param serverLeaf the server leaf
  * @param answer the answer to the router
  */
-record RouterCertificates(Fingerprint fingerprint, String leafPem, X509Certificate serverLeaf, EnrolledRouter answer) {
+record RouterCertificates(Fingerprint fingerprint, String leafPem, EnrolledRouter answer) {
     private static final Duration LIFETIME = Duration.ofDays(365);
 
     /** The two requests of a router. */
@@ -45,9 +45,8 @@ record RouterCertificates(Fingerprint fingerprint, String leafPem, X509Certifica
         }
     }
 
-    /** @throws EnrollmentException if a request is missing or invalid, or if the client request names another router */
-    static RouterCertificates sign(NetworkCa authority, RouterId router, String clientCsrPem, String serverCsrPem) {
-        Requests requests = Requests.parse(clientCsrPem, serverCsrPem);
+    /** @throws EnrollmentException if the client request names another router */
+    static RouterCertificates signOwn(NetworkCa authority, RouterId router, Requests requests) {
         if (!requests.client().commonName().equals(router.value())) {
             throw new EnrollmentException(
                     Code.COULD_NOT_PROCESS_CSR, "The supplied csr could not be processed", null, "invalid client CSR");
@@ -56,26 +55,35 @@ record RouterCertificates(Fingerprint fingerprint, String leafPem, X509Certifica
                 authority,
                 router,
                 CertificateSubject.of(requests.client(), CertificateRequests.routerNames(requests.client())),
-                CertificateSubject.of(requests.server(), CertificateRequests.routerNames(requests.server())));
+                requests.server());
     }
 
     /** Signs the requests of a router that does not know its id yet. Both certificates name the id. */
     static RouterCertificates sign(NetworkCa authority, RouterId router, Requests requests) {
-        return issue(authority, router, named(router, requests.client()), named(router, requests.server()));
+        Csr client = requests.client();
+        return issue(
+                authority,
+                router,
+                CertificateSubject.of(router.value(), client.publicKey(), CertificateRequests.routerNames(client)),
+                requests.server());
     }
 
-    private static CertificateSubject named(RouterId router, Csr request) {
-        return CertificateSubject.of(router.value(), request.publicKey(), CertificateRequests.routerNames(request));
-    }
-
+    /**
+     * The server certificate says that it is a router's, so that our clients never take it for a controller's. Its subject is
+     * not the requested one, because OpenSSL takes the common name for a host name if there is no DNS name.
+     */
     private static RouterCertificates issue(
-            NetworkCa authority, RouterId router, CertificateSubject client, CertificateSubject server) {
+            NetworkCa authority, RouterId router, CertificateSubject client, Csr serverRequest) {
+        CertificateSubject server = CertificateSubject.of(
+                router.value(),
+                serverRequest.publicKey(),
+                CertificateRequests.routerNames(serverRequest)
+                        .with(SpiffeId.router(authority.trustDomain(), router.value())));
         X509Certificate clientLeaf = authority.signing().issueClient(client, LIFETIME);
         X509Certificate serverLeaf = authority.signing().issueServer(server, LIFETIME);
         return new RouterCertificates(
                 Fingerprint.of(clientLeaf),
                 Pem.write(clientLeaf),
-                serverLeaf,
                 new EnrolledRouter(
                         router,
                         Pem.write(authority.signing().presented(clientLeaf)),

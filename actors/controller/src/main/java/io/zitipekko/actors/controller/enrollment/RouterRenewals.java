@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.enrollment.Enrollments.EnrolledRouter;
+import io.zitipekko.actors.controller.enrollment.RouterCertificates.Requests;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
@@ -41,20 +42,15 @@ public final class RouterRenewals {
     private final Model model;
     private final NetworkCa authority;
     private final BoundedWork signing;
-    private final ControllerNames controllers;
+    private final RouterNames names;
     private final InstantSource clock;
 
-    /** @param controlAddresses addresses of the controllers, e.g. {@code tls:ctrl.example.com:6262} */
     public RouterRenewals(
-            Model model,
-            NetworkCa authority,
-            BoundedWork signing,
-            Supplier<List<String>> controlAddresses,
-            InstantSource clock) {
+            Model model, NetworkCa authority, BoundedWork signing, RouterNames names, InstantSource clock) {
         this.model = model;
         this.authority = authority;
         this.signing = signing;
-        this.controllers = new ControllerNames(controlAddresses);
+        this.names = names;
         this.clock = clock;
     }
 
@@ -92,9 +88,11 @@ public final class RouterRenewals {
             boolean requireVerification,
             Proposal.Source source) {
         return signing.run(() -> {
-                    requirePause(router(id));
-                    return controllers.checked(
-                            RouterCertificates.sign(authority, id, clientCsrPem, serverCsrPem), source);
+                    EdgeRouter router = router(id);
+                    requirePause(router);
+                    Requests requests = Requests.parse(clientCsrPem, serverCsrPem);
+                    names.check(router, requests, model.view(), source);
+                    return RouterCertificates.signOwn(authority, id, requests);
                 })
                 .thenCompose(signed -> {
                     EdgeRouter before = router(id);

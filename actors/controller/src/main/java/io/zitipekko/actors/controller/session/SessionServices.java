@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.cluster.QuorumRounds;
 import io.zitipekko.actors.controller.enrollment.AuthenticatorRenewals;
 import io.zitipekko.actors.controller.enrollment.EnrollmentTokens;
 import io.zitipekko.actors.controller.enrollment.Enrollments;
+import io.zitipekko.actors.controller.enrollment.RouterNames;
 import io.zitipekko.actors.controller.enrollment.RouterRenewals;
 import io.zitipekko.actors.controller.enrollment.TokenEnrollments;
 import io.zitipekko.actors.controller.event.EventBus;
@@ -186,6 +187,7 @@ public record SessionServices(
 
         OidcTokens accessTokens = new OidcTokens(settings.signedTokens(model, clock), settings.longestToken(), clock);
         TokenSessions tokenSessions = new TokenSessions(model, accessTokens, settings.authority(), clock);
+        RouterNames routerNames = new RouterNames(settings.enrollment().controlAddresses(), settings.edgeApiAddress());
         return SessionServicesBuilder.builder()
                 .identities(identities)
                 .presence(presence)
@@ -219,16 +221,12 @@ public record SessionServices(
                         enrollmentTokens,
                         passwords,
                         signing,
+                        routerNames,
                         clock))
                 .enrollmentTokens(enrollmentTokens)
                 .authenticatorRenewals(
                         new AuthenticatorRenewals(model, settings.authority(), passwords, identities, signing, clock))
-                .routerRenewals(new RouterRenewals(
-                        model,
-                        settings.authority(),
-                        signing,
-                        settings.enrollment().controlAddresses(),
-                        clock))
+                .routerRenewals(new RouterRenewals(model, settings.authority(), signing, routerNames, clock))
                 .passwords(passwords)
                 .passwordLogin(passwordLogin)
                 .loginReports(loginReports)

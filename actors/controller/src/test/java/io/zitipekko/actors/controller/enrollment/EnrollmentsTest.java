@@ -278,7 +278,7 @@ class EnrollmentsTest {
     }
 
     @Test
-    void erottBindsTheRouterToItsLeafAndKeepsTheNamesButNoSpiffeId() throws Exception {
+    void erottBindsTheRouterToItsLeafAndKeepsTheNamesButNoRequestedSpiffeId() throws Exception {
         Enrollment enrollment = erott("router-a");
         AlternativeNames names = new AlternativeNames(
                 List.of("er.example"),
@@ -299,6 +299,8 @@ class EnrollmentsTest {
         assertThat(router.fingerprint()).isEqualTo(Fingerprint.of(client));
         assertThat(CertificateNames.hosts(server)).containsExactly("er.example", "10.1.2.3");
         assertThat(CertificateNames.spiffeId(client)).isEmpty();
+        assertThat(CertificateNames.spiffeId(server).orElseThrow()).hasToString("spiffe://test/router/router-a");
+        assertThat(server.getSubjectX500Principal().getName()).isEqualTo("CN=router-a");
         assertThat(client.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.2");
         assertThat(server.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.1");
         assertThat(Pem.certificates(enrolled.caPem())).containsExactly(world.root.certificate());
@@ -430,7 +432,7 @@ class EnrollmentsTest {
         AlternativeNames ofController = AlternativeNames.hosts(List.of("ctrl.test"), List.of());
         AlternativeNames shared = AlternativeNames.hosts(List.of("localhost"), List.of("127.0.0.1"));
 
-        List<String> warnings = warnings(ControllerNames.class, () -> {
+        List<String> warnings = warnings(RouterNames.class, () -> {
             get(enrollments.enrollRouter(
                     erott("router-e").token(), "", csr("router-e", shared), csr("router-e", shared), SOURCE));
             get(enrollments.enrollRouter(

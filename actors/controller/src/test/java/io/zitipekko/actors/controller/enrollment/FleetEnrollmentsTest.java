@@ -73,7 +73,7 @@ class FleetEnrollmentsTest {
                     world.authority,
                     world.sessions.enrollmentTokens(),
                     new BoundedWork(Runnable::run, 1, "signing"),
-                    new ControllerNames(List::of),
+                    new RouterNames(List::of, "localhost:1280"),
                     Clock.systemUTC());
             String csr = Csr.create(CertificateSubject.commonName("r1"), AlternativeNames.NONE, KeyPairs.p256())
                     .pem();

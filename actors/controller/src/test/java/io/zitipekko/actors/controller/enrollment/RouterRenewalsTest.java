@@ -54,7 +54,7 @@ class RouterRenewalsTest {
                         model,
                         new NetworkCa("test", root.chain(), signer, List.of()),
                         new BoundedWork(Runnable::run, 1, "signing"),
-                        List::of,
+                        new RouterNames(List::of, "localhost:1280"),
                         at(sinceStart))
                 .extend(ROUTER, csr, csr, false, SOURCE)
                 .toCompletableFuture()

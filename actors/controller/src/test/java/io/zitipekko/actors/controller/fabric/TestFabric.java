@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.fabric;
 
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.enrollment.RouterNames;
 import io.zitipekko.actors.controller.enrollment.RouterRenewals;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
@@ -231,7 +232,11 @@ final class TestFabric implements AutoCloseable {
                 })
                 .identities(identities)
                 .routerRenewals(new RouterRenewals(
-                        model, network, new BoundedWork(Runnable::run, 10, "signing"), List::of, clock))
+                        model,
+                        network,
+                        new BoundedWork(Runnable::run, 10, "signing"),
+                        new RouterNames(List::of, "localhost:1280"),
+                        clock))
                 .build();
         CompletableFuture<Fabric> spawned = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {

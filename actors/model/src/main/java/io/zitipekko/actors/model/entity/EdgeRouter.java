@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param fleet the fleet with whose token the router enrolled; null for any other router
  * @param transit whether the router has no edge. Policies and SDKs do not see such a router. It only forwards circuits,
  *     and has terminators. Never changes. Routers of earlier releases have an edge
+ * @param allowedNames the names that its certificates may have; empty if no administrator has fixed them
  */
 @RecordBuilder
 public record EdgeRouter(
@@ -44,11 +45,13 @@ public record EdgeRouter(
         @Nullable Fingerprint unverifiedFingerprint,
         @Nullable String unverifiedCertPem,
         @Nullable FleetId fleet,
-        boolean transit)
+        boolean transit,
+        List<String> allowedNames)
         implements Entity, EdgeRouterBuilder.With {
     public EdgeRouter {
         roleAttributes = Immutable.attributes(roleAttributes);
         appData = Immutable.map(appData);
+        allowedNames = Immutable.list(allowedNames);
         configs = Immutable.list(configs);
         ctrlChanListeners = Immutable.map(ctrlChanListeners);
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param expiresAt end of the token
  * @param token the secret in the token; null after it was revoked
  * @param rollout the unfinished operation on all routers; null if there is none
+ * @param allowedNames for the certificates of its routers that have no such list; empty if not fixed
  */
 @RecordBuilder
 public record Fleet(
@@ -27,10 +28,12 @@ public record Fleet(
         int limit,
         Instant expiresAt,
         @Nullable String token,
-        @Nullable Rollout rollout)
+        @Nullable Rollout rollout,
+        List<String> allowedNames)
         implements Entity, FleetBuilder.With {
     public Fleet {
         roleAttributes = Immutable.attributes(roleAttributes);
+        allowedNames = Immutable.list(allowedNames);
     }
 
     /**

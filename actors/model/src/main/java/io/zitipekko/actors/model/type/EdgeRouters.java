@@ -73,6 +73,7 @@ public final class EdgeRouters {
             FieldRules.cost("cost", router.cost());
             Configs.checkAttached(router.configs(), "router", entities);
             checkEdge(router, before);
+            AllowedNames.check(router.allowedNames(), before == null ? List.of() : before.allowedNames(), entities);
             FleetId fleet = router.fleet();
             if (fleet != null && (before == null || !fleet.equals(before.fleet()))) {
                 checkRoom(fleet, entities);

@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
 import io.zitipekko.actors.model.entity.Fleet;
 import io.zitipekko.actors.model.id.FleetId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The entity type of fleets. */
@@ -28,6 +29,7 @@ public final class Fleets {
     private static void check(Fleet fleet, @Nullable Fleet before, Entities entities) {
         FieldRules.name(fleet.name());
         FieldRules.attributes("roleAttributes", fleet.roleAttributes());
+        AllowedNames.check(fleet.allowedNames(), before == null ? List.of() : before.allowedNames(), entities);
         if (fleet.limit() < 1 || fleet.limit() > MOST_ROUTERS) {
             throw FieldRules.invalid("limit", fleet.limit(), "expected 1 to " + MOST_ROUTERS + " routers");
         }
