@@ -59,6 +59,16 @@ final class HandedIdentity implements RenewedCertificates {
     }
 
     @Override
+    public synchronized void recordControllerIds() {
+        identity = new ZitiIdentityFile(
+                identity.controllers(),
+                identity.configTypes(),
+                identity.cert(),
+                identity.key(),
+                RenewedCas.withControllerIds(identity.ca()));
+    }
+
+    @Override
     public synchronized void discard() {
         next = null;
     }

@@ -1,5 +1,6 @@
 package io.zitipekko.sdk;
 
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.pem.Pem;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -25,7 +26,12 @@ final class RenewedCas {
         }
         Set<X509Certificate> all = new LinkedHashSet<>(Pem.certificates(pem(known)));
         all.addAll(Pem.certificates(sent));
-        return inForm(known, Pem.write(new ArrayList<>(all)));
+        return inForm(known, ControllerCheck.of(known).keptIn(Pem.write(new ArrayList<>(all))));
+    }
+
+    /** The field {@code id.ca} with the record that controllers have SPIFFE ids. As above, only inline PEM changes. */
+    static @Nullable String withControllerIds(@Nullable String known) {
+        return known == null || !isInline(known) ? known : ControllerCheck.recordedIn(known);
     }
 
     /** PEM text in the form of another value: with {@code pem:} at its beginning, or without. */

@@ -213,6 +213,24 @@ final class StoredIdentity implements RenewedCertificates {
         }
     }
 
+    @Override
+    public synchronized void recordControllerIds() {
+        try {
+            if (Files.isRegularFile(file)) {
+                String before = SavedText.read(file, IdentityJson.MAX_BYTES);
+                ObjectNode root = IdentityJson.parse(before);
+                String known = value(root, "ca");
+                String ca = RenewedCas.withControllerIds(known);
+                if (!Objects.equals(ca, known)) {
+                    id(root).put(IdentityJson.spelling(id(root), "ca"), ca);
+                    replace(before, IdentityJson.write(root, before));
+                }
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.debug("could not record in {} that the controllers have SPIFFE ids: {}", file, Explanation.of(e));
+        }
+    }
+
     private void putControllers(List<URI> present, Set<URI> removed) throws IOException {
         String before = SavedText.read(file, IdentityJson.MAX_BYTES);
         ObjectNode root = IdentityJson.parse(before);

@@ -8,10 +8,14 @@ import io.zitipekko.sdk.watch.IdentityDetail;
 import io.zitipekko.sdk.watch.Reachability;
 import io.zitipekko.sdk.watch.Watches;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.tls.SslContexts;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -32,6 +36,17 @@ public final class TunnelerView {
 
     public static TunnelerView of(ZitiContext context) {
         return context.tunnelerView();
+    }
+
+    /** For requests to this identity's controllers before its login. Presents no certificate. Blocks. */
+    public static SSLContext controllerTls(ZitiIdentityFile identity) {
+        return SslContexts.anonymousClientOfControllers(
+                identity.trust(), Clock.systemUTC(), identity.controllerCheck());
+    }
+
+    /** Records in the identity's file that its controllers have SPIFFE ids, if the login has shown one. Blocks. */
+    public void recordControllerIds(ZitiIdentityFile identity, Path file) {
+        context.recordControllerIds(identity, new StoredIdentity(file));
     }
 
     /**

@@ -31,6 +31,7 @@ import io.zitipekko.sdk.watch.ControllerDiscovery;
 import io.zitipekko.sdk.watch.Reachability;
 import io.zitipekko.sdk.watch.ServiceChanges;
 import io.zitipekko.sdk.watch.Watches;
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.TrustAnchors;
@@ -45,6 +46,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -88,6 +90,7 @@ public final class ZitiContext {
     private final HostingEnd dialers;
     private final Watches watches;
     private final ControllerClient client;
+    private final ControllerCheck controllerCheck;
     private final ControllerDiscovery discovery;
     private final Set<ServiceBinding> hosted = ConcurrentHashMap.newKeySet();
     private volatile @Nullable IdentityRenewal renewal;
@@ -96,10 +99,13 @@ public final class ZitiContext {
             ActorSystem system,
             ZitiIdentityFile file,
             Credentials credentials,
-            SSLContext tls,
             TrustAnchors anchors,
             ZitiOptions options,
             Consumer<List<URI>> controllers) {
+        this.controllerCheck = file.controllerCheck();
+        SSLContext tls = credentials instanceof Credentials.Certificate certificate
+                ? tls(certificate.identity())
+                : SslContexts.anonymousClientOfControllers(anchors, options.clock(), controllerCheck);
         this.system = system;
         this.options = options;
         this.channels = new EdgeChannels(system, options);
@@ -251,14 +257,14 @@ public final class ZitiContext {
             if (!options.renewal()) {
                 return started;
             }
+            ziti.recordControllerIds(identity, store);
             ziti.renewal = new IdentityRenewal(
                     ziti.system,
                     loaded,
                     ziti.client,
                     ziti.keeper,
                     store,
-                    other -> new ControllerClient(
-                            identity.controllers(), SslContexts.client(other), options.httpTimeout()),
+                    other -> new ControllerClient(identity.controllers(), ziti.tls(other), options.httpTimeout()),
                     ziti::use,
                     options.clock());
             return started;
@@ -267,8 +273,19 @@ public final class ZitiContext {
 
     private void use(Identity renewed) {
         ControllerClient before = client.unchanged();
-        client.use(SslContexts.client(renewed));
+        client.use(tls(renewed));
         keeper.use(new Credentials.Certificate(renewed), before);
+    }
+
+    private SSLContext tls(Identity identity) {
+        return SslContexts.client(identity.dialingControllers(controllerCheck));
+    }
+
+    /** Records a controller's SPIFFE id that the login has shown, so that the next start requires it. May block. */
+    void recordControllerIds(ZitiIdentityFile loaded, RenewedCertificates store) {
+        if (controllerCheck.requiresId() && !Objects.equals(loaded.ca(), RenewedCas.withControllerIds(loaded.ca()))) {
+            store.recordControllerIds();
+        }
     }
 
     private static Identity loaded(ZitiIdentityFile identity, ZitiOptions options) {
@@ -289,7 +306,6 @@ public final class ZitiContext {
                 system.classicSystem(),
                 identity,
                 new Credentials.Certificate(loaded),
-                SslContexts.client(loaded),
                 loaded.anchors(),
                 options,
                 controllers);
@@ -323,13 +339,10 @@ public final class ZitiContext {
             ZitiIdentityFile identity,
             Credentials credentials,
             ZitiOptions options) {
-        boolean certified = credentials instanceof Credentials.Certificate;
-        TrustAnchors anchors =
-                certified ? ((Credentials.Certificate) credentials).identity().anchors() : identity.trust();
-        SSLContext tls = certified
-                ? SslContexts.client(((Credentials.Certificate) credentials).identity())
-                : SslContexts.anonymousClient(anchors, options.clock());
-        return new ZitiContext(system.classicSystem(), identity, credentials, tls, anchors, options, present -> {})
+        TrustAnchors anchors = credentials instanceof Credentials.Certificate certificate
+                ? certificate.identity().anchors()
+                : identity.trust();
+        return new ZitiContext(system.classicSystem(), identity, credentials, anchors, options, present -> {})
                 .started();
     }
 

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.address.ControllerUrl;
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.IdentityConfig;
+import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.pem.WholeFile;
@@ -152,15 +154,29 @@ public record ZitiIdentityFile(
      * @throws io.zitipekko.transport.identity.InvalidIdentityException when the text has no certificates
      */
     public TrustAnchors trust() {
+        return ca == null ? TrustAnchors.none() : TrustAnchors.of(Pem.certificates(caPem()));
+    }
+
+    /** Tells this identity's controllers from routers. Blocks when {@code ca} names a file. */
+    ControllerCheck controllerCheck() {
+        try {
+            return ControllerCheck.of(caPem());
+        } catch (IllegalArgumentException | InvalidIdentityException unreadable) {
+            // Only a login with another identity's certificate and CAs gets this far.
+            return ControllerCheck.of("");
+        }
+    }
+
+    /** The text of {@code ca}, or of the file that it names. Empty for the system's roots. */
+    private String caPem() {
         if (ca == null) {
-            return TrustAnchors.none();
+            return "";
         }
         Optional<Path> file = IdentityConfig.file(ca);
         try {
-            String pem = file.isPresent()
+            return file.isPresent()
                     ? SavedText.readAscii(file.get(), IdentityJson.MAX_BYTES)
                     : ca.startsWith("pem:") ? ca.substring("pem:".length()) : ca;
-            return TrustAnchors.of(Pem.certificates(pem));
         } catch (IOException e) {
             throw new IllegalArgumentException("id.ca: " + file.get() + " cannot be read: " + Explanation.of(e), e);
         }

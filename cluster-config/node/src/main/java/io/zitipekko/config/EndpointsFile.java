@@ -2,11 +2,13 @@ package io.zitipekko.config;
 
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -101,10 +104,47 @@ public final class EndpointsFile {
     }
 
     /** Replaces the stored addresses. */
-    public void write(Collection<TransportAddress> addresses) {
+    public synchronized void write(Collection<TransportAddress> addresses) {
+        write(addresses, ControllerCheck.isRecordedIn(text()));
+    }
+
+    /**
+     * Replaces the whole file.
+     *
+     * @param withIds whether the controllers are known to have SPIFFE ids
+     */
+    public synchronized void write(Collection<TransportAddress> addresses, boolean withIds) {
         List<String> lines = new ArrayList<>();
         lines.add("endpoints:");
         addresses.stream().map(TransportAddress::toString).sorted().forEach(a -> lines.add("  - " + a));
-        PkiFolder.write(file, String.join("\n", lines) + "\n", "rw-------");
+        String text = String.join("\n", lines) + "\n";
+        PkiFolder.write(file, withIds ? ControllerCheck.recordedIn(text) : text, "rw-------");
+    }
+
+    /** The router's check of controllers. This file keeps what it learns. */
+    public ControllerCheck controllerCheck() {
+        return ControllerCheck.of(text(), () -> {
+            var unused = CompletableFuture.runAsync(this::recordIds).exceptionally(failure -> {
+                LOG.info("cannot record that the controllers have SPIFFE ids: {}", Explanation.of(failure));
+                return null;
+            });
+        });
+    }
+
+    private synchronized void recordIds() {
+        try {
+            String text = Files.exists(file) ? SavedText.read(file, MAX_BYTES) : "";
+            PkiFolder.write(file, ControllerCheck.recordedIn(text), "rw-------");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String text() {
+        try {
+            return Files.isRegularFile(file) ? SavedText.read(file, MAX_BYTES) : "";
+        } catch (IOException reportedByRead) {
+            return "";
+        }
     }
 }

@@ -10,8 +10,6 @@ import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.sdk.login.ControllerSite;
 import io.zitipekko.transport.address.ControllerUrl;
-import io.zitipekko.transport.identity.TrustAnchors;
-import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertsOnlyPkcs7;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
@@ -83,7 +81,7 @@ public final class ManagementClient {
         this(
                 url,
                 token.isEmpty() ? List.of() : List.of(new SessionToken(token).header()),
-                SslContexts.anonymousClient(TrustAnchors.of(Pem.certificates(caPem))));
+                SslContexts.anonymousClientOfControllers(caPem));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.zitipekko.sdk.enroll.PinnedRoots;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.PeerTrust;
@@ -31,6 +32,7 @@ public final class PinnedHttp {
     private final Pin pin = new Pin();
     private final HttpsCalls http;
     private final String base;
+    private final boolean underRoots;
 
     /** @param base scheme, host and port, e.g. {@code https://controller:1280} */
     public PinnedHttp(String base) {
@@ -44,11 +46,13 @@ public final class PinnedHttp {
      */
     public PinnedHttp(String base, Optional<HttpProxy> proxy) {
         this.base = base;
+        this.underRoots = false;
         this.http = new HttpsCalls(SslContexts.anonymousClient(pin), TIMEOUT, LARGEST_BODY, proxy);
     }
 
     private PinnedHttp(String base, SSLContext tls, Optional<HttpProxy> proxy) {
         this.base = base;
+        this.underRoots = true;
         this.http = new HttpsCalls(tls, TIMEOUT, LARGEST_BODY, proxy);
     }
 
@@ -81,6 +85,12 @@ public final class PinnedHttp {
             throw interrupted(e);
         }
         return Objects.requireNonNull(pin.leaf, "a handshake always presents a certificate");
+    }
+
+    /** Whether the host has shown the SPIFFE id of a controller. */
+    public boolean hasControllerId() {
+        X509Certificate leaf = pin.leaf;
+        return underRoots || (leaf != null && ControllerCheck.namesController(leaf));
     }
 
     /** @throws NodeException when the host cannot be reached */

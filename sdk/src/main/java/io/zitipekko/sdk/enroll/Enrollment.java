@@ -11,10 +11,10 @@ import io.zitipekko.sdk.auth.SessionToken;
 import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.json.JsonText;
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
-import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
@@ -83,12 +83,12 @@ public final class Enrollment {
      */
     public static ZitiIdentityFile withOneTimeToken(String jwt, String hostName) {
         EnrollmentToken token = parsed(jwt, "ott");
-        List<X509Certificate> bundle = verifiedBundle(token);
+        String bundle = verifiedBundle(token);
         KeyPair keys = KeyPairs.p256();
         Csr csr = Csr.create(CertificateSubject.commonName(token.subject()), AlternativeNames.NONE, keys);
         JsonNode data = enroll(
                 token,
-                SslContexts.anonymousClient(TrustAnchors.of(bundle)),
+                SslContexts.anonymousClientOfControllers(bundle),
                 "?method=ott&token=" + encoded(token.secret())
                         + (hostName.isEmpty() ? "" : "&name=" + encoded(hostName)),
                 List.of(),
@@ -101,7 +101,7 @@ public final class Enrollment {
                 List.of(),
                 "pem:" + certificate,
                 "pem:" + Pem.write(keys.getPrivate()),
-                "pem:" + Pem.write(bundle));
+                "pem:" + bundle);
     }
 
     /**
@@ -146,14 +146,14 @@ public final class Enrollment {
      */
     public static ZitiIdentityFile withPassword(String jwt, Credentials.Password password) {
         EnrollmentToken token = parsed(jwt, "updb");
-        List<X509Certificate> bundle = verifiedBundle(token);
+        String bundle = verifiedBundle(token);
         String body = JsonNodeFactory.instance
                 .objectNode()
                 .put("username", password.username())
                 .put("password", password.password())
                 .toString();
         JsonNode data = enroll(token, bundle, "application/json", body);
-        return new ZitiIdentityFile(controllers(token, data), List.of(), null, null, "pem:" + Pem.write(bundle));
+        return new ZitiIdentityFile(controllers(token, data), List.of(), null, null, "pem:" + bundle);
     }
 
     /**
@@ -172,9 +172,10 @@ public final class Enrollment {
      */
     public static ZitiIdentityFile withCertificate(String jwt, String cert, String key, @Nullable String name) {
         EnrollmentToken token = parsed(jwt, "ottca", "ca");
-        List<X509Certificate> bundle = verifiedBundle(token);
-        String ca = "pem:" + Pem.write(bundle);
-        SSLContext tls = SslContexts.client(Identity.load(IdentityConfig.client(cert, key, ca)));
+        String bundle = verifiedBundle(token);
+        String ca = "pem:" + bundle;
+        SSLContext tls = SslContexts.client(
+                Identity.load(IdentityConfig.client(cert, key, ca)).dialingControllers(ControllerCheck.of(bundle)));
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         if (name != null) {
             body.put("name", name);
@@ -198,7 +199,7 @@ public final class Enrollment {
      */
     public static ZitiIdentityFile withExternalToken(String networkJwt, String externalToken, boolean certificate) {
         EnrollmentToken token = parsed(networkJwt, "network");
-        List<X509Certificate> bundle = verifiedBundle(token);
+        String bundle = verifiedBundle(token);
         KeyPair keys = KeyPairs.p256();
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         if (certificate) {
@@ -211,7 +212,7 @@ public final class Enrollment {
         try {
             data = enroll(
                     token,
-                    SslContexts.anonymousClient(TrustAnchors.of(bundle)),
+                    SslContexts.anonymousClientOfControllers(bundle),
                     "/token",
                     List.of(SessionToken.bearer(externalToken.strip())),
                     "application/json",
@@ -239,7 +240,7 @@ public final class Enrollment {
                 List.of(),
                 certificate ? "pem:" + issued : null,
                 certificate ? "pem:" + Pem.write(keys.getPrivate()) : null,
-                "pem:" + Pem.write(bundle));
+                "pem:" + bundle);
     }
 
     /**
@@ -264,7 +265,7 @@ public final class Enrollment {
                 List.of(),
                 null,
                 null,
-                "pem:" + Pem.write(verifiedBundle(token)));
+                "pem:" + verifiedBundle(token));
     }
 
     private static EnrollmentToken parsed(String jwt, String... methods) {
@@ -276,8 +277,11 @@ public final class Enrollment {
         return PinnedRoots.atReachableController(token);
     }
 
-    /** A context that trusts only the controller that signed the token, or those under the root CAs that it names. */
-    private static SSLContext controllerTrust(EnrollmentToken token) {
+    /** @param withId whether the controller has shown its SPIFFE id */
+    private record Verified(SSLContext tls, boolean withId) {}
+
+    /** Trusts only the controller that signed the token, or those under the root CAs that it names. */
+    private static Verified controllerTrust(EnrollmentToken token) {
         Optional<SSLContext> underRoots;
         try {
             underRoots = PinnedRoots.trustAt(token.issuer().toString(), token.roots(), Optional.empty());
@@ -291,18 +295,19 @@ public final class Enrollment {
         }
         if (underRoots.isPresent()) {
             token.requireUnexpired(Clock.systemUTC());
-            return underRoots.get();
+            return new Verified(underRoots.get(), true);
         }
         X509Certificate leaf = PinnedLeaf.presentedAt(token.issuer(), TIMEOUT);
         token.verify(leaf, Clock.systemUTC());
-        return PinnedLeaf.trusting(leaf);
+        return new Verified(PinnedLeaf.trusting(leaf), ControllerCheck.namesController(leaf));
     }
 
-    /** Verifies the controller by the token, and returns its CA bundle. */
-    private static List<X509Certificate> verifiedBundle(EnrollmentToken token) {
+    /** Verifies the controller by the token, and returns its CA bundle as PEM. That records whether it has a SPIFFE id. */
+    private static String verifiedBundle(EnrollmentToken token) {
+        Verified controller = controllerTrust(token);
         URI uri = URI.create(token.issuer() + "/.well-known/est/cacerts");
         HttpAnswer response =
-                send(controllerTrust(token), "GET", uri, List.of(Map.entry("Accept", "application/pkcs7-mime")), null);
+                send(controller.tls(), "GET", uri, List.of(Map.entry("Accept", "application/pkcs7-mime")), null);
         if (response.status() != 200) {
             throw new ZitiException("the controller at " + uri.getAuthority() + " did not send its CA bundle: HTTP "
                     + response.status());
@@ -317,14 +322,14 @@ public final class Enrollment {
         if (bundle.isEmpty()) {
             throw new ZitiException("the CA bundle of the controller at " + uri.getAuthority() + " is empty");
         }
-        return bundle;
+        String pem = Pem.write(bundle);
+        return controller.withId() ? ControllerCheck.recordedIn(pem) : pem;
     }
 
-    private static JsonNode enroll(
-            EnrollmentToken token, List<X509Certificate> bundle, String contentType, String body) {
+    private static JsonNode enroll(EnrollmentToken token, String bundle, String contentType, String body) {
         return enroll(
                 token,
-                SslContexts.anonymousClient(TrustAnchors.of(bundle)),
+                SslContexts.anonymousClientOfControllers(bundle),
                 "?method=" + token.method() + "&token=" + encoded(token.secret()),
                 List.of(),
                 contentType,

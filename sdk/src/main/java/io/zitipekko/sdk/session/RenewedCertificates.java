@@ -53,6 +53,9 @@ public interface RenewedCertificates {
      */
     default void useControllers(List<URI> present) {}
 
+    /** Records that the controllers have SPIFFE ids. Changes nothing if that cannot be stored. */
+    default void recordControllerIds() {}
+
     /** Deletes the renewed certificate, because the controller has rejected it. */
     void discard() throws IOException;
 }

@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +20,16 @@ public final class Identity {
     private final List<ServerChain> serverChains;
     private final TrustAnchors anchors;
     private final Clock clock;
+    private final @Nullable ControllerCheck controllers;
 
     private Identity(
             List<X509Certificate> clientChain,
             PrivateKey clientKey,
             List<ServerChain> serverChains,
             TrustAnchors anchors,
-            Clock clock) {
+            Clock clock,
+            @Nullable ControllerCheck controllers) {
+        this.controllers = controllers;
         this.clientChain = List.copyOf(clientChain);
         this.clientKey = Objects.requireNonNull(clientKey, "clientKey");
         this.serverChains = List.copyOf(serverChains);
@@ -72,7 +76,8 @@ public final class Identity {
                 clientKey,
                 serverChains,
                 TrustAnchors.of(bundle),
-                Clock.systemUTC());
+                Clock.systemUTC(),
+                null);
     }
 
     /** An identity from certificates and keys that are already in memory. */
@@ -81,18 +86,28 @@ public final class Identity {
             PrivateKey clientKey,
             List<ServerChain> serverChains,
             TrustAnchors anchors) {
-        return new Identity(clientChain, clientKey, serverChains, anchors, Clock.systemUTC());
+        return new Identity(clientChain, clientKey, serverChains, anchors, Clock.systemUTC(), null);
     }
 
     /** A copy that judges the certificates of peers by another clock. */
     public Identity withClock(Clock other) {
-        return new Identity(clientChain, clientKey, serverChains, anchors, other);
+        return new Identity(clientChain, clientKey, serverChains, anchors, other, controllers);
+    }
+
+    /** A copy that accepts only controllers when it dials. */
+    public Identity dialingControllers(ControllerCheck check) {
+        return new Identity(clientChain, clientKey, serverChains, anchors, clock, check);
+    }
+
+    /** The further check of dialed servers; empty unless this is a copy from {@link #dialingControllers}. */
+    public Optional<ControllerCheck> controllerCheck() {
+        return Optional.ofNullable(controllers);
     }
 
     /** A copy with a new certificate chain for the same key. */
     public Identity withClientChain(List<X509Certificate> chain) {
         requireMatch("cert", chain.get(0), clientKey);
-        return new Identity(chain, clientKey, serverChains, anchors, clock);
+        return new Identity(chain, clientKey, serverChains, anchors, clock, controllers);
     }
 
     private static List<ServerChain> serverChains(

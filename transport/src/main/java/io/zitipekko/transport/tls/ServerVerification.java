@@ -23,14 +23,8 @@ final class ServerVerification extends PeerTrust {
 
     private final TrustAnchors anchors;
     private final Clock clock;
-    private final boolean controllersOnly;
 
     ServerVerification(TrustAnchors anchors, Clock clock) {
-        this(anchors, clock, false);
-    }
-
-    ServerVerification(TrustAnchors anchors, Clock clock, boolean controllersOnly) {
-        this.controllersOnly = controllersOnly;
         this.anchors = anchors;
         this.clock = clock;
     }
@@ -44,13 +38,6 @@ final class ServerVerification extends PeerTrust {
             PeerIdentity server =
                     LeafVerifier.verify(new PresentedCertificates(List.of(chain)), anchors, clock.instant());
             X509Certificate leaf = server.leaf();
-            if (controllersOnly
-                    && server.spiffeId()
-                            .flatMap(id -> id.controllerIn(id.trustDomain()))
-                            .isEmpty()) {
-                throw new CertificateException(
-                        "server certificate '" + leaf.getSubjectX500Principal() + "' has no SPIFFE id of a controller");
-            }
             if (!mayServe(leaf)) {
                 throw new CertificateException("server certificate '" + leaf.getSubjectX500Principal()
                         + "' has an extended key usage without server authentication");

@@ -1,7 +1,9 @@
 package io.zitipekko.transport.tls;
 
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.tls.engine.EngineSocket;
 import java.io.IOException;
 import java.net.Socket;
@@ -32,8 +34,7 @@ public final class SslContexts {
 
     /** Presents the identity's client chain. Trusts its anchors, or the system's roots when it has none. */
     public static SSLContext client(Identity identity) {
-        return new HttpsContext(
-                new OwnKey(identity.clientChain(), identity.clientKey()), trust(identity.anchors(), identity.clock()));
+        return new HttpsContext(new OwnKey(identity.clientChain(), identity.clientKey()), trust(identity));
     }
 
     /** Presents no certificate. Trusts these anchors, or the system's roots when there are none. */
@@ -57,7 +58,19 @@ public final class SslContexts {
 
     /** Presents no certificate. Trusts only servers under these anchors that have the SPIFFE id of a controller. */
     public static SSLContext anonymousClientOfControllers(TrustAnchors anchors) {
-        return anonymousClient(new ServerVerification(anchors, Clock.systemUTC(), true));
+        return anonymousClient(new ControllerVerification(
+                new ServerVerification(anchors, Clock.systemUTC()), ControllerCheck.idOnly()));
+    }
+
+    /** Like {@link #anonymousClient(TrustAnchors, Clock)}, for servers that must be controllers. */
+    public static SSLContext anonymousClientOfControllers(TrustAnchors anchors, Clock clock, ControllerCheck check) {
+        return anonymousClient(new ControllerVerification(trust(anchors, clock), check));
+    }
+
+    /** Presents no certificate. Trusts the controllers under the CAs of this PEM text, which may require their id. */
+    public static SSLContext anonymousClientOfControllers(String caPem) {
+        return anonymousClientOfControllers(
+                TrustAnchors.of(Pem.certificates(caPem)), Clock.systemUTC(), ControllerCheck.of(caPem));
     }
 
     /**
@@ -77,6 +90,14 @@ public final class SslContexts {
             }
         }
         return (SSLSocket) context.getSocketFactory().createSocket(connected, host, port, true);
+    }
+
+    /** Judges the servers that this identity dials. */
+    static X509ExtendedTrustManager trust(Identity identity) {
+        X509ExtendedTrustManager servers = trust(identity.anchors(), identity.clock());
+        return identity.controllerCheck()
+                .<X509ExtendedTrustManager>map(check -> new ControllerVerification(servers, check))
+                .orElse(servers);
     }
 
     private static X509ExtendedTrustManager trust(TrustAnchors anchors, Clock clock) {

@@ -3,7 +3,6 @@ package io.zitipekko.transport.tls;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;
-import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.transport.tls.listener.ClientAdmission;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
@@ -86,12 +85,9 @@ public final class SslEngines {
      * An engine for a client. Presents the identity's client chain and checks the server's certificate for this host.
      */
     public static SSLEngine client(Identity identity, String host, int port, List<String> alpn) {
-        TrustAnchors anchors = identity.anchors();
-        boolean systemRoots = anchors.isEmpty();
-        X509ExtendedTrustManager trust =
-                systemRoots ? SslContexts.systemTrust() : new ServerVerification(anchors, identity.clock());
-        SSLEngine engine = engine(clientKeyOf(identity), trust, NativeTls.isRequired(), host, port);
-        return asClient(engine, host, alpn, systemRoots);
+        SSLEngine engine =
+                engine(clientKeyOf(identity), SslContexts.trust(identity), NativeTls.isRequired(), host, port);
+        return asClient(engine, host, alpn, identity.anchors().isEmpty());
     }
 
     /** An engine for an HTTPS client; empty if only the JDK's can serve. */

@@ -51,6 +51,7 @@ import io.zitipekko.transport.channel.ChannelListener;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.identity.CertificateNames;
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.metrics.TlsCounts;
@@ -119,6 +120,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
      *
      * @param controllers first addresses, from the endpoints file or the node file
      * @param remember stores controllers' addresses when they change; must not block
+     * @param controllerCheck tells controllers from routers that pose as one
      * @param certificates stores renewed certificates
      * @param clock the clock
      */
@@ -126,6 +128,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
             RouterSettings settings,
             List<TransportAddress> controllers,
             Consumer<Set<TransportAddress>> remember,
+            ControllerCheck controllerCheck,
             CertificateFiles certificates,
             Clock clock) {}
 
@@ -448,7 +451,10 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                 .spawn(
                         Controllers.create(
                                 start.controllers(),
-                                address -> RouterHello.dial(settings, identity, address),
+                                address -> RouterHello.dial(
+                                        settings,
+                                        () -> identity.get().dialingControllers(start.controllerCheck()),
+                                        address),
                                 connections,
                                 messages,
                                 start.remember(),

@@ -5,6 +5,7 @@ import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.trace.TracedSystem;
+import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.ZitiOptions;
@@ -14,7 +15,6 @@ import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
-import io.zitipekko.transport.tls.SslContexts;
 import io.zitipekko.transport.tls.engine.EngineSignatures;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import java.io.IOException;
@@ -127,7 +127,7 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
         }
         boolean hasCertificate = file.identityConfig().isPresent();
         String url = ControllerUrl.base(file.controllers().get(0).toString()).toString();
-        SSLContext tls = SslContexts.anonymousClient(file.trust());
+        SSLContext tls = TunnelerView.controllerTls(file);
         Optional<Credentials> credentials = proof.credentials(hasCertificate, url, tls);
         if (credentials.isEmpty() && !hasCertificate) {
             throw new CommandFailure(
@@ -142,8 +142,17 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
                             ? ZitiContext.connect(system, file, given.get(), options)
                             : ZitiContext.connect(system, file, options));
         }
-        return system -> credentials.isPresent()
-                ? ZitiContext.connectWhenReachable(system, file, credentials.get(), options)
-                : ZitiContext.connectWhenReachable(system, identity, options);
+        if (credentials.isEmpty()) {
+            return system -> ZitiContext.connectWhenReachable(system, identity, options);
+        }
+        return system -> {
+            // The caller cancels this very stage to end the attempts.
+            CompletionStage<ZitiContext> login =
+                    ZitiContext.connectWhenReachable(system, file, credentials.get(), options);
+            if (options.renewal()) {
+                var unused = login.thenAcceptAsync(ziti -> TunnelerView.of(ziti).recordControllerIds(file, identity));
+            }
+            return login;
+        };
     }
 }

@@ -6,13 +6,13 @@ import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +129,7 @@ public class EnrollCommand implements Runnable {
         ZitiIdentityFile controller = Enrollment.controller(text);
         String url =
                 ControllerUrl.base(controller.controllers().get(0).toString()).toString();
-        String external = proof.token(url, SslContexts.anonymousClient(controller.trust()));
+        String external = proof.token(url, TunnelerView.controllerTls(controller));
         return Enrollment.withExternalToken(text, external, !withoutCertificate);
     }
 

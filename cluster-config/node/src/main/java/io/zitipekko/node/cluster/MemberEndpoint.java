@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.raft.member.RemovalQuestion;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
@@ -123,8 +124,12 @@ public final class MemberEndpoint {
      * @return the content of its answer; fails with {@link NodeException} that names the address and the reason
      */
     public CompletionStage<JsonNode> call(ActorSystem<?> system, TransportAddress address, MemberCall call) {
-        Flow<ByteString, ByteString, CompletionStage<TlsPeer>> connection =
-                TlsDialer.dial(system, address, identity, List.of(ALPN), CONNECTING);
+        Flow<ByteString, ByteString, CompletionStage<TlsPeer>> connection = TlsDialer.dial(
+                system,
+                address,
+                () -> identity.get().dialingControllers(ControllerCheck.idOnly()),
+                List.of(ALPN),
+                CONNECTING);
         Pair<CompletionStage<TlsPeer>, CompletionStage<Optional<ByteString>>> exchange = Source.single(
                         ByteString.fromString(CallLine.of(call)).concat(END))
                 .concat(Source.maybe())

@@ -17,6 +17,7 @@ import io.zitipekko.node.NodeException;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -61,7 +62,11 @@ public record LocalAdministrator(ControllerConfig config, Path file) {
 
     /** The CA certificates by which a client verifies {@link #url}. */
     public String caPem() {
-        return Pem.write(management().identity().get().anchors().certificates());
+        var served = management().identity().get();
+        String pem = Pem.write(served.anchors().certificates());
+        return served.serverChains().stream().allMatch(chain -> ControllerCheck.namesController(chain.leaf()))
+                ? ControllerCheck.recordedIn(pem)
+                : pem;
     }
 
     private ControllerConfig.WebServer management() {

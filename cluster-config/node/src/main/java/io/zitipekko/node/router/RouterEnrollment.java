@@ -113,7 +113,7 @@ public final class RouterEnrollment {
         PkiFolder.write(serverCertFile, serverCert, "rw-------");
         PkiFolder.write(caFile, ca, "rw-------");
         new EndpointsFile(file.endpointsFile())
-                .write(file.endpoints().isEmpty() ? controllers(claims) : file.endpoints());
+                .write(file.endpoints().isEmpty() ? controllers(claims) : file.endpoints(), http.hasControllerId());
         return id;
     }
 

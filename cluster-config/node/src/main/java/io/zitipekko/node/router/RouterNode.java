@@ -79,6 +79,7 @@ public final class RouterNode {
                                                     LOG.warn("{}", Explanation.of(failure));
                                                     return null;
                                                 }),
+                                        endpoints.controllerCheck(),
                                         certificates,
                                         clock),
                                 started),

@@ -2,6 +2,7 @@ package io.zitipekko.command.edge.login;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
@@ -11,6 +12,7 @@ import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -38,11 +40,12 @@ record KeyFiles(String identity, String certificate, String key) {
         return identity.isEmpty() && certificate.isEmpty();
     }
 
-    /** Settings for TLS connections that trust these authorities and present the certificate, if there is one. */
-    SSLContext tls(String caPem) {
+    /** Settings for TLS connections that trust the controllers under these authorities, and present the certificate, if there is one. */
+    SSLContext tls(String caPem, ControllerCheck check) {
         return isEmpty()
-                ? SslContexts.anonymousClient(TrustAnchors.of(Pem.certificates(caPem)))
-                : SslContexts.client(load(caPem));
+                ? SslContexts.anonymousClientOfControllers(
+                        TrustAnchors.of(Pem.certificates(caPem)), Clock.systemUTC(), check)
+                : SslContexts.client(load(caPem).dialingControllers(check));
     }
 
     Identity load(String caPem) {

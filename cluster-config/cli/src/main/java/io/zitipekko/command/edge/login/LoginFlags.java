@@ -13,10 +13,12 @@ import io.zitipekko.sdk.login.Login;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
 import io.zitipekko.transport.address.ControllerUrl;
+import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
+import io.zitipekko.transport.tls.SslContexts;
 import java.io.Console;
 import java.io.IOException;
 import java.net.URI;
@@ -78,7 +80,7 @@ public final class LoginFlags {
     /** A controller, and the CAs that its certificate must come from. */
     public record Site(String url, String caPem) {
         public SSLContext tls() {
-            return KeyFiles.NONE.tls(caPem);
+            return SslContexts.anonymousClientOfControllers(caPem);
         }
     }
 
@@ -118,7 +120,8 @@ public final class LoginFlags {
                 String given = new SessionToken(token.strip()).value();
                 return new Session(new SavedLogin(url, given, trusted, null, null, null, keys), "");
             }
-            Credentials credentials = proof.credentials(!keys.isEmpty(), url, keys.tls(trusted))
+            Credentials credentials = proof.credentials(
+                            !keys.isEmpty(), url, keys.tls(trusted, ControllerCheck.of(trusted)))
                     .orElseGet(() -> new Credentials.Certificate(keys.load(trusted)));
             return logIn(new Site(url, trusted), credentials);
         } catch (ManagementException | CommandFailure e) {
@@ -176,19 +179,21 @@ public final class LoginFlags {
         String url = site.url();
         String trusted = site.caPem();
         KeyFiles keys = keys();
-        SSLContext tls = keys.tls(trusted);
+        ControllerCheck check = ControllerCheck.of(trusted);
+        SSLContext tls = keys.tls(trusted, check);
         // The session of a login by password or token is valid without a certificate.
         KeyFiles shown = credentials instanceof Credentials.Certificate ? keys : KeyFiles.NONE;
         LoginOptions options = proof.login(url, tls);
         SecondTokens seconds = new SecondTokens(options.tokens(), Clock.systemUTC());
         try {
             LoggedIn login = new Login(credentials, List.of(), options, seconds)
-                    .at(ManagementClient.site(url, shown.tls(trusted)))
+                    .at(ManagementClient.site(url, shown.tls(trusted, check)))
                     .toCompletableFuture()
                     .join();
             Optional<String> second = seconds.current().toCompletableFuture().join();
             return new Session(
-                    SavedLogin.of(url, login, trusted, second, shown), " as " + login.identityName() + lasting(login));
+                    SavedLogin.of(url, login, check.keptIn(trusted), second, shown),
+                    " as " + login.identityName() + lasting(login));
         } catch (CompletionException e) {
             Throwable cause = ZitiException.unwrapped(e);
             if (cause.getCause() instanceof CommandFailure own) {
@@ -218,7 +223,13 @@ public final class LoginFlags {
         return typed.strip();
     }
 
+    /** The CAs to trust. They require the controller's SPIFFE id if any saved login of their network does. */
     private String authorities(String url, Optional<ZitiIdentityFile> file) {
+        String pem = givenAuthorities(url, file);
+        return SavedLogin.knowsControllerIdsUnder(pem) ? ControllerCheck.recordedIn(pem) : pem;
+    }
+
+    private String givenAuthorities(String url, Optional<ZitiIdentityFile> file) {
         if (!ca.toString().isEmpty()) {
             try {
                 return SavedText.readAscii(ca, MAX_PEM);

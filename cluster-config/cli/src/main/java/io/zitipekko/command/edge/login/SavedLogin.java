@@ -13,10 +13,14 @@ import io.zitipekko.sdk.login.LoggedIn;
 import io.zitipekko.sdk.login.Login;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
+import io.zitipekko.transport.identity.ControllerCheck;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -275,7 +280,53 @@ public record SavedLogin(
     }
 
     private SSLContext tls() {
-        return (keyFiles == null ? KeyFiles.NONE : keyFiles).tls(caPem);
+        return (keyFiles == null ? KeyFiles.NONE : keyFiles)
+                .tls(caPem, ControllerCheck.of(caPem, this::recordControllerIds));
+    }
+
+    /** Lets later commands require the SPIFFE id that a controller has just shown. */
+    private void recordControllerIds() {
+        try {
+            if (isLast()) {
+                SavedLogin saved = load(name);
+                if (saved.caPem.equals(caPem)) {
+                    saved.withControllerIds().save();
+                }
+            }
+        } catch (CommandFailure | UncheckedIOException e) {
+            LOG.debug("cannot record that the controllers have SPIFFE ids: {}", Explanation.of(e));
+        }
+    }
+
+    private SavedLogin withControllerIds() {
+        return new SavedLogin(
+                url,
+                token,
+                ControllerCheck.recordedIn(caPem),
+                provider,
+                refreshToken,
+                secondToken,
+                keyFiles,
+                others,
+                name,
+                readOnly);
+    }
+
+    /** Whether a saved login that trusts one of these CAs requires the SPIFFE id of controllers. */
+    static boolean knowsControllerIdsUnder(String caPem) {
+        for (String name : LoginFiles.names()) {
+            try {
+                String saved = load(name).caPem;
+                if (ControllerCheck.isRecordedIn(saved)
+                        && !Collections.disjoint(Pem.certificates(saved), Pem.certificates(caPem))) {
+                    return true;
+                }
+            } catch (CommandFailure | InvalidIdentityException e) {
+                // Logging in is how the user replaces a broken file.
+                LOG.debug("skipped the login '{}': {}", name, e.getMessage());
+            }
+        }
+        return false;
     }
 
     private ManagementClient client(SSLContext tls) {
