@@ -45,6 +45,11 @@ install_tools() {
     dnsmasq:dnsmasq-base conntrack:conntrack; do
     PATH=$PATH:/usr/sbin command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
   done
+  # For the tests of keys in PKCS #11 tokens.
+  for tool in softhsm2-util:softhsm2 swtpm:swtpm pkcs11-tool:opensc tpm2_getcap:tpm2-tools; do
+    command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
+  done
+  compgen -G '/usr/lib/*/pkcs11/libtpm2_pkcs11.so' >/dev/null || missing+=(libtpm2-pkcs11-1)
   compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || missing+=(postgresql)
   [ -x /usr/bin/time ] || missing+=(time)
   command -v chromedriver >/dev/null || missing+=(chromium chromium-driver)

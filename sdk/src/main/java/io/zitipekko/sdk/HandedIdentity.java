@@ -1,6 +1,7 @@
 package io.zitipekko.sdk;
 
 import io.zitipekko.sdk.session.RenewedCertificates;
+import io.zitipekko.transport.identity.KeyText;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ final class HandedIdentity implements RenewedCertificates {
                 identity.controllers(),
                 identity.configTypes(),
                 "pem:" + fresh.chainPem(),
-                fresh.keyPem().map(key -> "pem:" + key).orElse(identity.key()),
+                fresh.keyPem().map(KeyText::inline).orElse(identity.key()),
                 RenewedCas.added(identity.ca(), fresh.ca()));
     }
 

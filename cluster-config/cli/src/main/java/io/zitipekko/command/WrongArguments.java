@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.transport.text.Explanation;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +25,7 @@ final class WrongArguments implements IParameterExceptionHandler {
     public int handleParseException(ParameterException e, String[] args) {
         CommandLine command = e.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println("ziti-pekko: " + message(e, command, args));
+        err.println("ziti-pekko: " + Explanation.withoutPins(message(e, command, args)));
         err.println("see: " + Launcher.typed() + " " + path(command) + "--help");
         return command.getCommandSpec().exitCodeOnInvalidInput();
     }

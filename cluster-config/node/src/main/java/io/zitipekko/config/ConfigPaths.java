@@ -2,7 +2,6 @@ package io.zitipekko.config;
 
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
-import io.zitipekko.transport.text.Explanation;
 import java.io.StringReader;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -43,17 +43,7 @@ public final class ConfigPaths {
      */
     public static String moved(Path file, Function<Path, Optional<String>> move) {
         StringBuilder text = new StringBuilder(YamlDialect.repaired(YamlFile.text(file)));
-        ConfigPaths found = new ConfigPaths();
-        try {
-            Iterator<Node> documents =
-                    new Yaml().composeAll(new StringReader(text.toString())).iterator();
-            if (documents.hasNext()) {
-                found.collect(documents.next());
-            }
-        } catch (YAMLException e) {
-            throw new ConfigException(file + ": invalid YAML: " + Explanation.of(e), e);
-        }
-        for (ScalarNode value : found.values) {
+        for (ScalarNode value : found(file, text.toString())) {
             path(value)
                     .flatMap(move)
                     .ifPresent(path -> text.replace(
@@ -62,6 +52,27 @@ public final class ConfigPaths {
                             written(value, path)));
         }
         return text.toString();
+    }
+
+    /** What a config file gives for its keys, certificates and data, with the variables replaced. */
+    public static List<String> values(Path file) {
+        return found(file, YamlDialect.repaired(YamlFile.text(file))).stream()
+                .map(value -> YamlFile.expanded(value.getValue(), System::getenv))
+                .toList();
+    }
+
+    private static Set<ScalarNode> found(Path file, String text) {
+        ConfigPaths found = new ConfigPaths();
+        try {
+            Iterator<Node> documents =
+                    new Yaml().composeAll(new StringReader(text)).iterator();
+            if (documents.hasNext()) {
+                found.collect(documents.next());
+            }
+        } catch (YAMLException e) {
+            throw YamlFile.invalid(file, text, e);
+        }
+        return found.values;
     }
 
     /** The place of a value includes its anchor, and the line break after a block. */

@@ -293,7 +293,8 @@ public final class ControllerConfigReader {
             return Pem.certificates(
                     named.isPresent() ? SavedText.readAscii(named.get(), MAX_PEM) : value.replaceFirst("^pem:", ""));
         } catch (IOException | InvalidIdentityException e) {
-            String source = value.contains("-----BEGIN") ? "the inline PEM" : "'" + value + "'";
+            String source =
+                    value.contains("-----BEGIN") ? "the inline PEM" : "'" + Explanation.withoutPins(value) + "'";
             throw new ConfigException(
                     s.at(key) + ": no certificates can be read from " + source + ": " + Explanation.of(e), e);
         }

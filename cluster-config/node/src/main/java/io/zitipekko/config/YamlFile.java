@@ -99,7 +99,8 @@ final class YamlFile {
 
     static ConfigException invalid(Path file, String text, YAMLException e) {
         if (e instanceof MarkedYAMLException marked) {
-            return new ConfigException(file + ": invalid YAML: " + place(marked) + marked.getProblem(), e);
+            // No cause, because it quotes the line, which may have a key or a PIN.
+            return new ConfigException(file + ": invalid YAML: " + place(marked) + marked.getProblem());
         }
         if (e instanceof ReaderException unreadable) {
             // The exception's own position counts from the start of a buffer.

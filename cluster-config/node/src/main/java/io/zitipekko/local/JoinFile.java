@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.identity.KeyText;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.text.Explanation;
@@ -19,7 +20,7 @@ import java.nio.file.Path;
  * @param peer control address of a member
  * @param roots the trusted CA certificates, as PEM
  * @param signer the chain of the signing CA, as PEM
- * @param key the key of the signing CA, as PEM
+ * @param key the key of the signing CA, as PEM, or its URL in a token that the further server can reach too
  */
 public record JoinFile(String trustDomain, String peer, String roots, String signer, String key) {
     private static final int MAX_BYTES = 1 << 20;
@@ -33,7 +34,7 @@ public record JoinFile(String trustDomain, String peer, String roots, String sig
                 member.control().advertise().toString(),
                 Pem.write(member.identity().get().anchors().certificates()),
                 Pem.write(signer.chain()),
-                Pem.write(signer.key()));
+                KeyText.write(signer.key()));
     }
 
     public static JoinFile read(Path file) {

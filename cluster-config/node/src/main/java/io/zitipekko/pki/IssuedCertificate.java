@@ -2,8 +2,10 @@ package io.zitipekko.pki;
 
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.KeyText;
 import io.zitipekko.transport.identity.SpiffeId;
-import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pkcs11.Pkcs11Exception;
+import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +15,8 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -135,12 +139,39 @@ public final class IssuedCertificate {
     private boolean fits(Path key) {
         try {
             return Files.isRegularFile(key)
-                    && KeyPairs.of(Pem.privateKey(Files.readString(key)))
+                    && KeyPairs.of(KeyText.read(Files.readString(key)))
                             .getPublic()
                             .equals(certificate.getPublicKey());
         } catch (IOException | InvalidIdentityException | IllegalArgumentException noKey) {
+            if (noKey.getCause() instanceof Pkcs11Exception token && key.equals(folder.keyFile(authority, name))) {
+                throw new PkiException(key + ": " + token.getMessage());
+            }
             return false;
         }
+    }
+
+    static AlternativeNames names(X509Certificate certificate) {
+        List<String> dns = new ArrayList<>();
+        List<String> ips = new ArrayList<>();
+        List<String> uris = new ArrayList<>();
+        List<String> emails = new ArrayList<>();
+        try {
+            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+            for (List<?> name : names == null ? List.<List<?>>of() : names) {
+                switch ((Integer) name.get(0)) {
+                    case 1 -> emails.add((String) name.get(1));
+                    case 2 -> dns.add((String) name.get(1));
+                    case 6 -> uris.add((String) name.get(1));
+                    case 7 -> ips.add((String) name.get(1));
+                    default -> {
+                        // A PKI folder has no other kinds.
+                    }
+                }
+            }
+        } catch (CertificateParsingException e) {
+            throw new PkiException("the SANs of the old certificate cannot be read: " + e.getMessage());
+        }
+        return new AlternativeNames(dns, ips, uris, emails);
     }
 
     private boolean serves(String purpose) {

@@ -1,9 +1,11 @@
 package io.zitipekko.pki;
 
 import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.KeyText;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.pem.WholeFile;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
@@ -20,12 +22,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.PrivateKey;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -49,6 +49,7 @@ public final class PkiFolder {
     private final boolean replacing;
     private final OptionalInt rsaBits;
     private final Optional<String> keyName;
+    private final Optional<Pkcs11Url> token;
 
     public PkiFolder(Path root) {
         this(root, Clock.systemUTC());
@@ -56,15 +57,22 @@ public final class PkiFolder {
 
     /** @param clock determines the start of validity of new certificates */
     public PkiFolder(Path root, Clock clock) {
-        this(root, clock, false, OptionalInt.empty(), Optional.empty());
+        this(root, clock, false, OptionalInt.empty(), Optional.empty(), Optional.empty());
     }
 
-    private PkiFolder(Path root, Clock clock, boolean replacing, OptionalInt rsaBits, Optional<String> keyName) {
+    private PkiFolder(
+            Path root,
+            Clock clock,
+            boolean replacing,
+            OptionalInt rsaBits,
+            Optional<String> keyName,
+            Optional<Pkcs11Url> token) {
         this.root = root;
         this.clock = clock;
         this.replacing = replacing;
         this.rsaBits = rsaBits;
         this.keyName = keyName;
+        this.token = token;
     }
 
     /**
@@ -72,7 +80,7 @@ public final class PkiFolder {
      * keeps the key if the key file exists. So signatures made with that key, such as enrollment tokens, stay valid.
      */
     public PkiFolder replacing() {
-        return new PkiFolder(root, clock, true, rsaBits, keyName);
+        return new PkiFolder(root, clock, true, rsaBits, keyName, token);
     }
 
     /**
@@ -85,12 +93,29 @@ public final class PkiFolder {
         if (bits < MIN_RSA_BITS || bits > MAX_RSA_BITS) {
             throw new PkiException("an RSA key of " + bits + " bits: choose " + MIN_RSA_BITS + " to " + MAX_RSA_BITS);
         }
-        return new PkiFolder(root, clock, replacing, OptionalInt.of(bits), keyName);
+        return new PkiFolder(root, clock, replacing, OptionalInt.of(bits), keyName, token);
     }
 
     /** The same folder, but new server, client and node certificates get a copy of this key of their issuer's folder. */
     public PkiFolder withKey(String name) {
-        return new PkiFolder(root, clock, replacing, rsaBits, Optional.of(name));
+        return new PkiFolder(root, clock, replacing, rsaBits, Optional.of(name), token);
+    }
+
+    /** The same folder, but a new authority or certificate gets the key at this URL, and its key file the URL. */
+    public PkiFolder withToken(Optional<Pkcs11Url> url) {
+        return new PkiFolder(root, clock, replacing, rsaBits, keyName, url);
+    }
+
+    /** A URL without an id would otherwise give a node the key of its CA. */
+    private KeyPair newKeys(List<X509Certificate> issuers) {
+        KeyPair keys = KeyPairs.p256(token);
+        for (X509Certificate issuer : issuers) {
+            if (issuer.getPublicKey().equals(keys.getPublic())) {
+                throw new PkiException(keys.getPrivate() + " belongs to the CA '" + issuer.getSubjectX500Principal()
+                        + "': choose another id");
+            }
+        }
+        return keys;
     }
 
     /** Stores a key for later certificates or requests, and returns its file. Never replaces a key. */
@@ -120,8 +145,8 @@ public final class PkiFolder {
     /** Creates a self-signed root authority. @throws PkiException when the name exists */
     public CertificateAuthority createRoot(String name, String trustDomain) {
         requireAbsent(name);
-        CertificateAuthority made =
-                CertificateAuthority.selfSignedRoot(commonName(name), KeyPairs.p256(), trustDomain, AUTHORITY_VALIDITY);
+        CertificateAuthority made = CertificateAuthority.selfSignedRoot(
+                commonName(name), newKeys(List.of()), trustDomain, AUTHORITY_VALIDITY);
         store(name, name, made.key());
         store(name, name, made.chain());
         return made;
@@ -144,7 +169,7 @@ public final class PkiFolder {
                     + " config files");
         }
         CertificateAuthority made = above.issueIntermediate(
-                commonName(name), KeyPairs.p256(), trustDomain, Math.min(1, levels - 1), AUTHORITY_VALIDITY);
+                commonName(name), newKeys(above.chain()), trustDomain, Math.min(1, levels - 1), AUTHORITY_VALIDITY);
         store(name, name, made.key());
         store(name, name, made.chain());
         return made;
@@ -192,7 +217,7 @@ public final class PkiFolder {
         try {
             return new CertificateAuthority(
                     Pem.certificates(SavedText.readAscii(chainFile(name, name), MAX_PEM)),
-                    Pem.privateKey(SavedText.readAscii(keyFile(name, name), MAX_PEM)),
+                    KeyText.read(SavedText.readAscii(keyFile(name, name), MAX_PEM)),
                     clock);
         } catch (IOException e) {
             throw new PkiException("CA '" + name + "' under " + root + " cannot be read: " + Explanation.of(e));
@@ -242,8 +267,8 @@ public final class PkiFolder {
         Optional<KeyPair> keptKeys = keptKeys(issuer, fileName, old);
         KeyPair keys = keyName.map(name -> KeyPairs.of(key(issuer, name)))
                 .or(() -> keptKeys)
-                .orElseGet(() -> rsaBits.isPresent() ? KeyPairs.rsa(rsaBits.getAsInt()) : KeyPairs.p256());
-        AlternativeNames kept = old.map(PkiFolder::names).orElse(AlternativeNames.NONE);
+                .orElseGet(() -> rsaBits.isPresent() ? KeyPairs.rsa(rsaBits.getAsInt()) : newKeys(authority.chain()));
+        AlternativeNames kept = old.map(IssuedCertificate::names).orElse(AlternativeNames.NONE);
         boolean hosts = !dns.isEmpty() || !ips.isEmpty();
         AlternativeNames names = new AlternativeNames(
                 hosts ? dns : kept.dns(),
@@ -267,7 +292,7 @@ public final class PkiFolder {
     }
 
     private Optional<KeyPair> keptKeys(String issuer, String fileName, Optional<X509Certificate> old) {
-        return rsaBits.isEmpty() && keyName.isEmpty() && Files.exists(keyFile(issuer, fileName))
+        return rsaBits.isEmpty() && keyName.isEmpty() && token.isEmpty() && Files.exists(keyFile(issuer, fileName))
                 ? Optional.of(key(issuer, fileName))
                         .map(key -> old.map(certificate -> new KeyPair(certificate.getPublicKey(), key))
                                 .orElseGet(() -> KeyPairs.of(key)))
@@ -289,41 +314,17 @@ public final class PkiFolder {
     private PrivateKey key(String authority, String name) {
         Path file = keyFile(authority, name);
         try {
-            return Pem.privateKey(SavedText.readAscii(file, MAX_PEM));
+            return KeyText.read(SavedText.readAscii(file, MAX_PEM));
         } catch (IOException | InvalidIdentityException e) {
             throw new PkiException("the key in " + file + " cannot be read: " + Explanation.of(e));
         }
-    }
-
-    private static AlternativeNames names(X509Certificate certificate) {
-        List<String> dns = new ArrayList<>();
-        List<String> ips = new ArrayList<>();
-        List<String> uris = new ArrayList<>();
-        List<String> emails = new ArrayList<>();
-        try {
-            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-            for (List<?> name : names == null ? List.<List<?>>of() : names) {
-                switch ((Integer) name.get(0)) {
-                    case 1 -> emails.add((String) name.get(1));
-                    case 2 -> dns.add((String) name.get(1));
-                    case 6 -> uris.add((String) name.get(1));
-                    case 7 -> ips.add((String) name.get(1));
-                    default -> {
-                        // This class writes no other kinds.
-                    }
-                }
-            }
-        } catch (CertificateParsingException e) {
-            throw new PkiException("the SANs of the old certificate cannot be read: " + e.getMessage());
-        }
-        return new AlternativeNames(dns, ips, uris, emails);
     }
 
     /** A file that exists keeps its permissions, because other programs may read it. */
     private void store(String authority, String name, PrivateKey key) {
         Path file = keyFile(authority, name);
         try {
-            WholeFile.replace(file, Pem.write(key));
+            WholeFile.replace(file, KeyText.write(key));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file + ": " + Explanation.of(e), e);
         }

@@ -15,7 +15,9 @@ import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.KeyText;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.CertsOnlyPkcs7;
@@ -82,9 +84,19 @@ public final class Enrollment {
      * @param hostName becomes a part of the name of the identity that a key creates; empty for none
      */
     public static ZitiIdentityFile withOneTimeToken(String jwt, String hostName) {
+        return withOneTimeToken(jwt, hostName, Optional.empty());
+    }
+
+    /**
+     * Like {@link #withOneTimeToken(String, String)}, with a key that can stay in hardware.
+     *
+     * @param key a key in a PKCS #11 token, which generates it unless it exists. The identity then has only this URL
+     * @throws io.zitipekko.transport.pkcs11.Pkcs11Exception when that key cannot be used; the JWT then stays valid
+     */
+    public static ZitiIdentityFile withOneTimeToken(String jwt, String hostName, Optional<Pkcs11Url> key) {
         EnrollmentToken token = parsed(jwt, "ott");
         String bundle = verifiedBundle(token);
-        KeyPair keys = KeyPairs.p256();
+        KeyPair keys = KeyPairs.p256(key);
         Csr csr = Csr.create(CertificateSubject.commonName(token.subject()), AlternativeNames.NONE, keys);
         JsonNode data = enroll(
                 token,
@@ -100,7 +112,7 @@ public final class Enrollment {
                 controllers(token, data),
                 List.of(),
                 "pem:" + certificate,
-                "pem:" + Pem.write(keys.getPrivate()),
+                KeyText.inline(KeyText.write(keys.getPrivate())),
                 "pem:" + bundle);
     }
 
@@ -198,9 +210,19 @@ public final class Enrollment {
      * @throws ZitiException when a token is invalid, or the controller cannot be reached or refuses a token
      */
     public static ZitiIdentityFile withExternalToken(String networkJwt, String externalToken, boolean certificate) {
+        return withExternalToken(networkJwt, externalToken, certificate, Optional.empty());
+    }
+
+    /**
+     * Like {@link #withExternalToken(String, String, boolean)}, with a key that can stay in hardware.
+     *
+     * @param key as for {@link #withOneTimeToken(String, String, Optional)}; unused without a certificate
+     */
+    public static ZitiIdentityFile withExternalToken(
+            String networkJwt, String externalToken, boolean certificate, Optional<Pkcs11Url> key) {
         EnrollmentToken token = parsed(networkJwt, "network");
         String bundle = verifiedBundle(token);
-        KeyPair keys = KeyPairs.p256();
+        KeyPair keys = KeyPairs.p256(key.filter(url -> certificate));
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         if (certificate) {
             body.put(
@@ -239,7 +261,7 @@ public final class Enrollment {
                 controllers(token, data),
                 List.of(),
                 certificate ? "pem:" + issued : null,
-                certificate ? "pem:" + Pem.write(keys.getPrivate()) : null,
+                certificate ? KeyText.inline(KeyText.write(keys.getPrivate())) : null,
                 "pem:" + bundle);
     }
 

@@ -10,8 +10,10 @@ import io.zitipekko.sdk.session.RenewedCertificates.Renewed;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.KeyText;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pkcs11.Pkcs11Key;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
@@ -24,6 +26,7 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -208,7 +211,9 @@ public final class IdentityRenewal {
     private CompletionStage<Void> storedAgain(Identity own, Identity refused) {
         boolean sameKey = leaf(refused).getPublicKey().equals(leaf(own).getPublicKey());
         Renewed valid = new Renewed(
-                Pem.write(own.clientChain()), sameKey ? Optional.empty() : Optional.of(Pem.write(own.clientKey())), "");
+                Pem.write(own.clientChain()),
+                sameKey ? Optional.empty() : Optional.of(KeyText.write(own.clientKey())),
+                "");
         return blocking(() -> {
             store.keep(valid);
             store.adopt();
@@ -278,7 +283,7 @@ public final class IdentityRenewal {
         Identity old = identity;
         X509Certificate leaf = old.clientChain().get(0);
         return blocking(() -> store.check(wanted.withNewKey())).thenCompose(possible -> {
-            KeyPair keys = wanted.withNewKey() ? KeyPairs.p256() : new KeyPair(leaf.getPublicKey(), old.clientKey());
+            KeyPair keys = wanted.withNewKey() ? nextKeys(old) : new KeyPair(leaf.getPublicKey(), old.clientKey());
             Csr csr = Csr.create(leaf.getSubjectX500Principal(), AlternativeNames.NONE, keys);
             return asked(
                             AUTHENTICATORS + "/" + wanted.authenticator() + "/extend",
@@ -295,7 +300,7 @@ public final class IdentityRenewal {
                                         issued.path("ca").asText("")));
                         Renewed stored = new Renewed(
                                 chain,
-                                wanted.withNewKey() ? Optional.of(Pem.write(keys.getPrivate())) : Optional.empty(),
+                                wanted.withNewKey() ? Optional.of(KeyText.write(keys.getPrivate())) : Optional.empty(),
                                 issued.path("ca").asText(""));
                         return blocking(() -> store.keep(stored)).thenCompose(kept -> {
                             pending = fresh;
@@ -303,6 +308,19 @@ public final class IdentityRenewal {
                         });
                     });
         });
+    }
+
+    /**
+     * A token keeps the old key, which works until the renewal is confirmed. The id of the new one derives from the old
+     * certificate, so repeated attempts do not fill the token.
+     */
+    private static KeyPair nextKeys(Identity old) {
+        return KeyPairs.p256(
+                old.clientKey() instanceof Pkcs11Key inToken
+                        ? Optional.of(inToken.url()
+                                .withId(HexFormat.of()
+                                        .parseHex(Fingerprint.of(leaf(old)).hex(), 0, 16)))
+                        : Optional.empty());
     }
 
     /** @param authorities those that the controllers use now or later, as PEM text; may be blank */

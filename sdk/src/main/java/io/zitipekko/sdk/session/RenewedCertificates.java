@@ -17,7 +17,7 @@ public interface RenewedCertificates {
      * A renewed certificate.
      *
      * @param chainPem certificate chain, leaf first
-     * @param keyPem the new private key; empty when the key stays the same
+     * @param keyPem the new private key, or its URL in a token; empty when the key stays the same
      * @param ca authorities of the network; may be blank
      */
     record Renewed(String chainPem, Optional<String> keyPem, String ca) {

@@ -1,8 +1,10 @@
 package io.zitipekko.transport.identity;
 
 import io.zitipekko.transport.identity.trust.CertificatePath;
+import io.zitipekko.transport.pkcs11.Pkcs11Key;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -75,8 +77,14 @@ final class ChainAssembly {
         }
     }
 
-    /** Whether a private key belongs to a certificate. Unless RSA's numbers prove it, signs a probe and verifies it. */
+    /** Whether a private key belongs to a certificate. Unless its public numbers prove it, signs a probe and verifies it. */
     static boolean belongTogether(X509Certificate certificate, PrivateKey key) {
+        if (key instanceof Pkcs11Key inToken) {
+            // A token may need a second for a signature, or its owner's touch.
+            return MessageDigest.isEqual(
+                    inToken.pair().getPublic().getEncoded(),
+                    certificate.getPublicKey().getEncoded());
+        }
         if (key instanceof RSAPrivateCrtKey own
                 && certificate.getPublicKey() instanceof RSAPublicKey certified
                 && own.getAlgorithm().equals(certified.getAlgorithm())

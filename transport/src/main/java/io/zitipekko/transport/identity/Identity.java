@@ -146,9 +146,9 @@ public final class Identity {
     }
 
     private static PrivateKey privateKey(String field, String value) {
-        String pem = IdentityValue.read(field, value);
+        String text = IdentityValue.readKey(field, value);
         try {
-            return Pem.privateKey(pem);
+            return KeyText.read(text);
         } catch (InvalidIdentityException e) {
             throw new InvalidIdentityException("identity " + field + ": " + e.getMessage(), e);
         }

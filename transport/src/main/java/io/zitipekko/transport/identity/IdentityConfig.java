@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An identity block as it stands in a configuration file or in an SDK's identity JSON (protocol/01 section 11, protocol/07
  * section 2). Every value is text in one of these forms: {@code pem:} followed by PEM, text that starts {@code -----BEGIN},
- * {@code file:path}, {@code file:///absolute/path}, or a plain path.
+ * {@code file:path}, {@code file:///absolute/path}, or a plain path. A key may also be a {@code pkcs11:} URL, or a file
+ * that holds one.
  *
  * @param cert client chain, leaf first
  * @param key private key for {@code cert}
@@ -45,7 +46,7 @@ public record IdentityConfig(
     }
 
     /**
-     * The file that a value refers to; empty for inline PEM.
+     * The file that a value refers to; empty for inline PEM, and for a key in a token.
      *
      * @throws InvalidIdentityException when the path is unusable
      */

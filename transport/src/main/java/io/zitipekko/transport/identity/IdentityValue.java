@@ -1,5 +1,6 @@
 package io.zitipekko.transport.identity;
 
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
@@ -15,7 +16,14 @@ final class IdentityValue {
     private static final Pattern FILE_URL = Pattern.compile("file://(/|[A-Za-z]:[/\\\\])");
     private static final int MAX_FILE_BYTES = 16 << 20;
 
+    private static final Pattern PIN = Pattern.compile("[?&]pin=");
+
     private IdentityValue() {}
+
+    /** As {@link #read}, but the value may also be the URL of a key in a token. For {@link KeyText#read}. */
+    static String readKey(String field, String value) {
+        return Pkcs11Url.is(value) ? value : read(field, value);
+    }
 
     /**
      * The PEM text of a value.
@@ -31,6 +39,10 @@ final class IdentityValue {
         if (text.startsWith("-----BEGIN")) {
             return text;
         }
+        if (Pkcs11Url.is(text)) {
+            throw new InvalidIdentityException("identity " + field
+                    + ": only keys can be in a PKCS #11 token (expected: a file, or pem: and PEM text)");
+        }
         Path file = file(field, text)
                 .orElseThrow(() -> new InvalidIdentityException(
                         "identity " + field + ": empty (expected: a file, or pem: and PEM text)"));
@@ -43,11 +55,15 @@ final class IdentityValue {
         }
     }
 
-    /** The file behind a value; empty for inline PEM. */
+    /** The file behind a value; empty for inline PEM, and for a key in a token. */
     static Optional<Path> file(String field, String value) {
         String text = value.strip();
-        if (text.isEmpty() || text.startsWith("pem:") || text.startsWith("-----BEGIN")) {
+        if (text.isEmpty() || text.startsWith("pem:") || text.startsWith("-----BEGIN") || Pkcs11Url.is(text)) {
             return Optional.empty();
+        }
+        if (PIN.matcher(text).find()) {
+            // Errors about a file would show its name.
+            throw new InvalidIdentityException("identity " + field + ": has a PIN, but does not begin with pkcs11:");
         }
         try {
             if (FILE_URL.matcher(text).lookingAt()) {
@@ -63,7 +79,7 @@ final class IdentityValue {
             Matcher scheme = SCHEME.matcher(text);
             if (scheme.lookingAt()) {
                 throw new InvalidIdentityException("identity " + field + ": engine '" + scheme.group(1)
-                        + "' is not supported (expected: a file, file:, or pem: and PEM text)");
+                        + "' is not supported (expected: a file, file:, pkcs11:, or pem: and PEM text)");
             }
             return Optional.of(Path.of(text));
         } catch (IllegalArgumentException | java.nio.file.FileSystemNotFoundException e) {

@@ -1,5 +1,7 @@
 package io.zitipekko.transport.pki;
 
+import io.zitipekko.transport.pkcs11.Pkcs11Key;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -14,6 +16,7 @@ import java.security.spec.ECPoint;
 import java.security.spec.ECPublicKeySpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 import java.security.spec.RSAPublicKeySpec;
+import java.util.Optional;
 import org.bouncycastle.jcajce.provider.asymmetric.util.EC5Util;
 
 /**
@@ -28,6 +31,11 @@ public final class KeyPairs {
     /** A key pair on the curve P-256, which signs fastest. */
     public static KeyPair p256() {
         return generate("EC", new ECGenParameterSpec("secp256r1"));
+    }
+
+    /** As {@link #p256()}, or the key at this URL, which the token generates unless it has one. */
+    public static KeyPair p256(Optional<Pkcs11Url> token) {
+        return token.map(url -> Pkcs11Key.openOrGenerate(url).pair()).orElseGet(KeyPairs::p256);
     }
 
     /** A key pair on the curve P-384. */
@@ -50,6 +58,9 @@ public final class KeyPairs {
      * @throws IllegalArgumentException when the public half cannot be computed
      */
     public static KeyPair of(PrivateKey key) {
+        if (key instanceof Pkcs11Key inToken) {
+            return inToken.pair();
+        }
         try {
             if (key instanceof RSAPrivateCrtKey rsa) {
                 return new KeyPair(

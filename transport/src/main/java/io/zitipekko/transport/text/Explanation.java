@@ -2,6 +2,8 @@ package io.zitipekko.transport.text;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -44,6 +46,8 @@ public final class Explanation {
     private static final Pattern CLASS_NAME =
             Pattern.compile("(?<![\\w.$])(?:[a-z]\\w*+\\.){2,12}+[A-Z][\\w$]*+(?<=Exception): ");
 
+    private static final Pattern PIN = Pattern.compile("(?i)([?&;]pin(?:-value)?=)\\S+?(?=['\":,]{0,3}(?:\\s|$))");
+
     private static final AtomicReference<@Nullable Throwable> LAST_TRACED = new AtomicReference<>();
 
     private Explanation() {}
@@ -59,7 +63,12 @@ public final class Explanation {
                         .or(() -> firstOf(causes, Explanation::connectionEnd))
                         .orElseGet(() -> message(told))
                 : message(told);
-        return withoutClassNames(text).strip().replaceAll("\\s*\\R\\s*", " ");
+        return withoutPins(withoutClassNames(text)).strip().replaceAll("\\s*\\R\\s*", " ");
+    }
+
+    /** A {@code pkcs11:} URL in the wrong place is quoted like any other wrong value. */
+    public static String withoutPins(String text) {
+        return PIN.matcher(text).replaceAll("$1***");
     }
 
     /** A future or a library that wraps an exception puts the name of its class before the message. */
@@ -209,7 +218,9 @@ public final class Explanation {
     /** With {@code ZITI_PEKKO_DEBUG}, prints the stack trace on standard error, unless that of a cause was just printed. */
     public static void traceIfWanted(Throwable failure) {
         if (System.getenv("ZITI_PEKKO_DEBUG") != null && !causes(failure).contains(LAST_TRACED.getAndSet(failure))) {
-            failure.printStackTrace();
+            StringWriter trace = new StringWriter();
+            failure.printStackTrace(new PrintWriter(trace));
+            System.err.print(withoutPins(trace.toString()));
         }
     }
 

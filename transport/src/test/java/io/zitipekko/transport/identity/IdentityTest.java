@@ -176,8 +176,8 @@ class IdentityTest {
                         IdentityConfig.client(dir.resolve("missing").toString(), key, null)))
                 .hasMessageContaining("identity cert")
                 .hasMessageContaining("missing");
-        assertThatThrownBy(() -> Identity.load(IdentityConfig.client(cert, "pkcs11:driver?slot=0", null)))
-                .hasMessageContaining("engine 'pkcs11' is not supported");
+        assertThatThrownBy(() -> Identity.load(IdentityConfig.client(cert, "parsec:key", null)))
+                .hasMessageContaining("engine 'parsec' is not supported");
         assertThatThrownBy(() -> Identity.load(IdentityConfig.client(cert, key, "pem:nothing")))
                 .hasMessageContaining("identity ca: no certificate found");
         assertThatThrownBy(() -> Identity.load(IdentityConfig.client(cert, "file://relative/key", null)))

@@ -1,6 +1,7 @@
 package io.zitipekko.command.application;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.WithoutLogin;
@@ -12,10 +13,12 @@ import io.zitipekko.sdk.auth.Credentials;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.pem.WholeFile;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,9 +56,11 @@ public class EnrollCommand implements Runnable {
 
     @Option(
             names = {"-k", "--key"},
-            paramLabel = "FILE",
-            description = "Private key of that certificate (PEM). Keep this file too.")
-    Path key = Path.of("");
+            paramLabel = "FILE|URL",
+            description =
+                    "Private key of that certificate (PEM). Keep this file too. With any token: a pkcs11:// URL, or a"
+                            + " file that holds one, keeps the key in a PKCS #11 token.")
+    String key = "";
 
     @Option(
             names = {"-n", "--idname"},
@@ -102,15 +107,18 @@ public class EnrollCommand implements Runnable {
         return switch (method) {
             case "updb" -> withPassword(text);
             case "ottca", "ca" -> {
-                if (certificate.toString().isEmpty() || key.toString().isEmpty()) {
+                if (certificate.toString().isEmpty() || key.isEmpty()) {
                     throw new CommandFailure(
                             "this token needs a certificate from a third-party CA: add -c FILE and -k FILE");
                 }
                 yield Enrollment.withCertificate(
-                        text, absolute(certificate), absolute(key), name.isEmpty() ? null : name);
+                        text,
+                        absolute(certificate),
+                        Pkcs11Url.is(key) ? key : absolute(Path.of(key)),
+                        name.isEmpty() ? null : name);
             }
             case "network" -> withExternalToken(text);
-            default -> Enrollment.withOneTimeToken(text);
+            default -> Enrollment.withOneTimeToken(text, "", keyUrl());
         };
     }
 
@@ -130,7 +138,11 @@ public class EnrollCommand implements Runnable {
         String url =
                 ControllerUrl.base(controller.controllers().get(0).toString()).toString();
         String external = proof.token(url, TunnelerView.controllerTls(controller));
-        return Enrollment.withExternalToken(text, external, !withoutCertificate);
+        return Enrollment.withExternalToken(text, external, !withoutCertificate, keyUrl());
+    }
+
+    private Optional<Pkcs11Url> keyUrl() {
+        return key.isEmpty() ? Optional.empty() : KeyOption.urlIn(key);
     }
 
     private static String absolute(Path file) {

@@ -1,10 +1,13 @@
 package io.zitipekko.command.pki;
 
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.SpiffeId;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.provider.NativeCryptography;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,6 +96,9 @@ public final class PkiCommand {
         @Mixin
         Where where = new Where();
 
+        @Mixin
+        KeyOption token = new KeyOption();
+
         @Option(names = "--name", description = "Name of the CA (default: root-ca).")
         String name = "root-ca";
 
@@ -104,7 +110,7 @@ public final class PkiCommand {
 
         @Override
         public void run() {
-            where.open().createRoot(name, trustDomain);
+            where.open().withToken(token.url()).createRoot(name, trustDomain);
             System.out.println(where.open().chainFile(name, name));
         }
     }
@@ -113,6 +119,9 @@ public final class PkiCommand {
     static final class Intermediate implements Runnable {
         @Mixin
         Where where = new Where();
+
+        @Mixin
+        KeyOption token = new KeyOption();
 
         @Option(names = "--ca-name", description = "Issuing CA (default: root-ca).")
         String issuer = "root-ca";
@@ -128,7 +137,7 @@ public final class PkiCommand {
 
         @Override
         public void run() {
-            where.open().createIntermediate(issuer, name, trustDomain);
+            where.open().withToken(token.url()).createIntermediate(issuer, name, trustDomain);
             System.out.println(where.open().chainFile(name, name));
         }
     }
@@ -173,8 +182,17 @@ public final class PkiCommand {
                 description = "Use this key from 'pki create key' instead of a new one.")
         String key = "";
 
+        @Mixin
+        KeyOption token = new KeyOption();
+
         PkiFolder folder() {
-            PkiFolder folder = force ? where.open().replacing() : where.open();
+            Optional<Pkcs11Url> url = token.url();
+            if (url.isPresent() && (rsaBits != 0 || !key.isEmpty())) {
+                throw new CommandFailure(
+                        "--key cannot be combined with --key-file or --private-key-size: for an RSA key"
+                                + " in a token, generate it with the token's own tool, and pass its id");
+            }
+            PkiFolder folder = (force ? where.open().replacing() : where.open()).withToken(url);
             if (!key.isEmpty()) {
                 return folder.withKey(key);
             }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.run;
 
 import io.zitipekko.config.ConfigException;
+import io.zitipekko.transport.pkcs11.Pkcs11Exception;
 import java.util.Map;
 
 /**
@@ -26,10 +27,12 @@ public final class ServiceManager {
         }
     }
 
-    /** The exit code of a failed command. A restart cannot repair a faulty config file, so a unit then ends as failed. */
+    /** The exit code of a failed command. A restart cannot repair a faulty config file or a wrong PIN, so a unit then ends as failed. */
     public static int exitCodeAfter(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof ConfigException && startsAgain()) {
+            boolean lasting =
+                    cause instanceof ConfigException || (cause instanceof Pkcs11Exception token && token.isOfLogin());
+            if (lasting && startsAgain()) {
                 return STAY_STOPPED;
             }
         }

@@ -45,6 +45,10 @@ public final class DownCommand implements Callable<Integer> {
         }
         Tproxy.removeLeftovers();
         if (forget) {
+            new UpKeys(home)
+                    .inTokens()
+                    .forEach(url ->
+                            System.out.println("The key at " + url + " stays: delete it with the token's own tool."));
             home.delete();
             System.out.println("The keys in " + home.folder()
                     + " are deleted. The network still lists this machine, until an administrator deletes it.");

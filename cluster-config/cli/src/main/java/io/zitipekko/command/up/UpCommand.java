@@ -2,6 +2,7 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.logging.LogOptions;
@@ -10,6 +11,7 @@ import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.Closeable;
@@ -70,6 +72,9 @@ public final class UpCommand implements Callable<Integer> {
     boolean enrollOnly;
 
     @Mixin
+    KeyOption key = new KeyOption();
+
+    @Mixin
     UpTunneler tunneler = new UpTunneler();
 
     @Mixin
@@ -108,19 +113,22 @@ public final class UpCommand implements Callable<Integer> {
             new UpService(script.get(), forRouter).install(home, token, own);
             return 0;
         }
+        Optional<Pkcs11Url> keyUrl = key.url();
         Closeable lock = home.lock();
         try (lock) {
             home.noteProcess();
             if (forRouter) {
                 UpRouter router = new UpRouter(home, advertised);
                 if (token.isPresent() && !(home.hasUsed(token.get()) && router.isEnrolled())) {
-                    router.enroll(token.get());
+                    router.enroll(token.get(), keyUrl);
                 }
+                keyUrl.ifPresent(new UpKeys(home)::requireEnrolledWith);
                 return enrollOnly ? 0 : router.run();
             }
             if (token.isPresent() && !(home.hasUsed(token.get()) && Files.exists(home.identityFile(token.get())))) {
-                enrollIdentity(home, token.get());
+                enrollIdentity(home, token.get(), keyUrl);
             }
+            keyUrl.ifPresent(new UpKeys(home)::requireEnrolledWith);
             return enrollOnly ? 0 : tunneler.run(home.folder(), home.identities());
         }
     }
@@ -129,6 +137,11 @@ public final class UpCommand implements Callable<Integer> {
     private String requireService() {
         for (OptionSpec option :
                 Objects.requireNonNull(command).commandLine().getParseResult().matchedOptions()) {
+            if (option.longestName().equals("--key")) {
+                throw new CommandFailure(
+                        "--service does not take --key: enroll with 'up TOKEN --key URL --enroll-only', let"
+                                + " the unit use the device (see 'Hardware keys' in docs/guides/certificates.md), and run 'up --service'");
+            }
             if (!Set.of("--service", "--address").contains(option.longestName())) {
                 throw new CommandFailure("--service does not take " + option.longestName()
                         + ": leave it out, and change the unit's ExecStart with 'systemctl edit' if you need it");
@@ -137,7 +150,8 @@ public final class UpCommand implements Callable<Integer> {
         return UpService.requirePossible();
     }
 
-    private static void enrollIdentity(UpHome home, PastedInvitation token) throws IOException {
+    private static void enrollIdentity(UpHome home, PastedInvitation token, Optional<Pkcs11Url> key)
+            throws IOException {
         if (!token.method().equals("ott")) {
             throw new CommandFailure("this token has the method '" + TerminalText.line(token.method())
                     + "', which needs more than the token: use 'enroll -o "
@@ -146,7 +160,9 @@ public final class UpCommand implements Callable<Integer> {
         Path file = home.identityFile(token);
         PkiFolder.requireWritable(file);
         home.requireRoom();
-        String identity = Enrollment.withOneTimeToken(token.jwt(), RouterEnrollment.hostName())
+        // An identity that is invited again does not leave its PKCS #11 token unasked.
+        Optional<Pkcs11Url> url = key.or(() -> new UpKeys(home).urlIn(file));
+        String identity = Enrollment.withOneTimeToken(token.jwt(), RouterEnrollment.hostName(), url)
                 .toJson();
         if (Files.exists(file)) {
             // An identity that was invited again. Its old key stays, in case the token came from another network.
@@ -158,6 +174,7 @@ public final class UpCommand implements Callable<Integer> {
         }
         PkiFolder.write(file, identity, "rw-------");
         home.used(token);
+        url.ifPresent(kept -> System.err.println("the key is in " + kept));
         int count = home.identityFiles().size();
         System.err.println(
                 count == 1 ? "enrolled" : "enrolled; " + home.identities() + " now has " + count + " identities");

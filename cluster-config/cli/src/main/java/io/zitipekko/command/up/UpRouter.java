@@ -14,6 +14,7 @@ import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,8 +38,8 @@ record UpRouter(UpHome home, Optional<TransportAddress> address) {
         return RouterConfigReader.readForEnrollment(home.routerFile());
     }
 
-    /** Leaves the config file as it was if the enrollment fails. */
-    void enroll(PastedInvitation token) throws IOException {
+    /** Leaves the config file and the key as they were if the enrollment fails. */
+    void enroll(PastedInvitation token, Optional<Pkcs11Url> key) throws IOException {
         Path certificate = home.routerCertificates().resolve("client.cert");
         if (isEnrolled() && Files.exists(certificate)) {
             String id = CertificateNames.commonName(Pem.certificates(SavedText.readAscii(certificate, MAX_BYTES))
@@ -57,7 +58,7 @@ record UpRouter(UpHome home, Optional<TransportAddress> address) {
             PkiFolder.write(home.routerFile(), generated(controllers.get(0)), "rw-------");
         }
         try {
-            RouterEnrollment.enroll(config(), token.jwt());
+            RouterEnrollment.enroll(config(), token.jwt(), Optional.empty(), key);
         } catch (RuntimeException e) {
             if (before.isEmpty()) {
                 Files.delete(home.routerFile());
@@ -73,6 +74,7 @@ record UpRouter(UpHome home, Optional<TransportAddress> address) {
             new EndpointsFile(config().endpointsFile()).write(controllers);
         }
         System.out.println("router enrolled; its config file is " + home.routerFile());
+        key.ifPresent(url -> System.out.println("its key is in " + url));
         if (write) {
             System.out.println(address.map(own -> "open TCP port " + own.port() + " to clients and other routers")
                     .orElse("it only dials out, so it needs no open port, and clients are not sent to it"));

@@ -50,16 +50,19 @@ public final class NetworkBackup {
     private final Set<Path> needed = new HashSet<>();
 
     private final Set<Path> leftOut = new HashSet<>();
+    private final List<Path> configFiles = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     public NetworkBackup(Path controllerFile) {
         data = absolute(ControllerConfigReader.read(controllerFile).dataDir());
         configs.put(CONTROLLER_FILE, ConfigPaths.moved(controllerFile, this::include));
+        configFiles.add(controllerFile);
     }
 
     /** Adds the router that runs beside the controller. */
     public void addRouter(Path routerFile) {
         configs.put(ROUTER_FILE, ConfigPaths.moved(routerFile, this::include));
+        configFiles.add(routerFile);
     }
 
     /** Adds a file at the archive's top. */
@@ -165,9 +168,10 @@ public final class NetworkBackup {
         }
     }
 
-    /** What an operator should know about files that were left out. The network runs without them. */
+    /** What an operator should know about files and keys that were left out. */
     public List<String> notes() {
-        return List.copyOf(notes);
+        return Stream.concat(notes.stream(), TokenKeys.warnings(configFiles, files.values()).stream())
+                .toList();
     }
 
     private String name(Path path) {

@@ -20,8 +20,11 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.KeyText;
 import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pkcs11.Pkcs11Key;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
@@ -65,6 +68,11 @@ public final class RouterEnrollment {
 
     /** @param url where to enroll instead of the token's issuer, which is then never contacted */
     public static String enroll(RouterConfig file, String token, Optional<String> url) {
+        return enroll(file, token, url, Optional.empty());
+    }
+
+    /** @param newKey a key in a PKCS #11 token. Its URL replaces the key file if the enrollment succeeds */
+    public static String enroll(RouterConfig file, String token, Optional<String> url, Optional<Pkcs11Url> newKey) {
         SignedJWT jwt;
         JWTClaimsSet claims;
         try {
@@ -101,7 +109,9 @@ public final class RouterEnrollment {
             throw new NodeException(reason);
         });
         List.of(certFile, serverCertFile, caFile, file.endpointsFile()).forEach(PkiFolder::requireWritable);
-        KeyPair keys = keys(file);
+        Optional<Path> keyFile = newKey.map(given -> path(file.identity().key(), "identity.key"));
+        keyFile.ifPresent(PkiFolder::requireWritable);
+        KeyPair keys = newKey.isPresent() ? KeyPairs.p256(newKey) : keys(file);
         Csr csr = Csr.create(subject(file.csr(), claims.getSubject()), names(file.csr()), keys);
         JsonNode data = post(http, method, claims.getJWTID(), csr);
         String cert = required(data, "cert");
@@ -109,6 +119,7 @@ public final class RouterEnrollment {
         String id = CertificateNames.commonName(Pem.certificates(cert).get(0));
         String serverCert = required(data, "serverCert");
         String ca = required(data, "ca");
+        keyFile.ifPresent(named -> PkiFolder.write(named, KeyText.write(keys.getPrivate()), "rw-------"));
         PkiFolder.write(certFile, cert, "rw-------");
         PkiFolder.write(serverCertFile, serverCert, "rw-------");
         PkiFolder.write(caFile, ca, "rw-------");
@@ -165,10 +176,15 @@ public final class RouterEnrollment {
     }
 
     private static KeyPair keys(RouterConfig file) {
+        String value = String.valueOf(file.identity().key());
+        if (Pkcs11Url.is(value)) {
+            return inToken(value);
+        }
         Path key = path(file.identity().key(), "identity.key");
         try {
             if (Files.exists(key)) {
-                return KeyPairs.of(Pem.privateKey(SavedText.readAscii(key, MAX_KEY)));
+                String text = SavedText.readAscii(key, MAX_KEY);
+                return Pkcs11Url.is(text) ? inToken(text) : KeyPairs.of(Pem.privateKey(text));
             }
         } catch (IOException | IllegalArgumentException | InvalidIdentityException e) {
             throw new NodeException("identity.key: " + key + " cannot be used: " + Explanation.of(e), e);
@@ -178,14 +194,18 @@ public final class RouterEnrollment {
         return made;
     }
 
+    private static KeyPair inToken(String url) {
+        return Pkcs11Key.openOrGenerate(Pkcs11Url.parse(url)).pair();
+    }
+
     private static Path path(@Nullable String value, String name) {
         if (value == null) {
             throw new NodeException(name + " is missing: enrollment writes there");
         }
         try {
             return IdentityConfig.file(value)
-                    .orElseThrow(() ->
-                            new NodeException(name + " is inline PEM (expected: a file, enrollment writes there)"));
+                    .orElseThrow(() -> new NodeException(
+                            name + " is inline PEM or a URL (expected: a file, enrollment writes there)"));
         } catch (InvalidIdentityException e) {
             throw new NodeException(name + ": " + e.getMessage(), e);
         }

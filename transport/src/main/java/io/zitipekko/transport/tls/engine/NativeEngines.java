@@ -1,5 +1,6 @@
 package io.zitipekko.transport.tls.engine;
 
+import io.zitipekko.transport.pkcs11.Pkcs11Key;
 import java.net.Socket;
 import java.security.KeyManagementException;
 import java.security.Principal;
@@ -55,7 +56,7 @@ final class NativeEngines {
             String[] groups,
             @Nullable String host,
             int port) {
-        ParsedKey parsed = key == null ? null : parsed(key).orElse(null);
+        PrivateKey parsed = key == null ? null : usable(key).orElse(null);
         if (key != null && parsed == null) {
             return Optional.empty();
         }
@@ -72,6 +73,15 @@ final class NativeEngines {
             throw new IllegalStateException("Conscrypt refuses the key or trust manager", e);
         }
         return context.createSSLEngine(host, port);
+    }
+
+    /** Conscrypt has JCA sign with a key that it cannot read. */
+    private Optional<? extends PrivateKey> usable(PrivateKey key) {
+        if (key instanceof Pkcs11Key inToken) {
+            TokenFailures.watch();
+            return Optional.of(inToken).filter(Pkcs11Key::servesNativeTls);
+        }
+        return parsed(key);
     }
 
     private synchronized Optional<ParsedKey> parsed(PrivateKey key) {
@@ -109,7 +119,7 @@ final class NativeEngines {
     }
 
     /** Presents the chain whatever key types Conscrypt names, which omits Ed25519. BoringSSL finds the scheme. */
-    private record Own(List<X509Certificate> chain, @Nullable ParsedKey key) implements X509KeyManager {
+    private record Own(List<X509Certificate> chain, @Nullable PrivateKey key) implements X509KeyManager {
         private static final String ALIAS = "own";
 
         @Override

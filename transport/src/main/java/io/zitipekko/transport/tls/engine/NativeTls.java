@@ -98,7 +98,7 @@ public final class NativeTls {
      * An engine without a mode. The caller must limit a server to TLS 1.3, and also an engine with {@code onlyHybrid}.
      *
      * @param key null to present no certificate
-     * @return empty if the native engine is missing or cannot use this key, such as one that cannot be exported
+     * @return empty if the native engine is missing or cannot use this key, such as a foreign provider's
      * @throws IllegalStateException in these cases with {@code onlyHybrid}
      */
     public static Optional<SSLEngine> engine(
@@ -117,7 +117,7 @@ public final class NativeTls {
                     library.engines == null
                             ? library.fault
                             : "the native TLS engine cannot use the private key (expected: an exportable EC, RSA or"
-                                    + " Ed25519 key)");
+                                    + " Ed25519 key; in a PKCS #11 token an EC key, or RSA with CKM_RSA_X_509)");
         }
         return engine;
     }

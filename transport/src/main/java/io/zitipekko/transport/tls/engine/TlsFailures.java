@@ -26,7 +26,9 @@ record TlsFailures(boolean onlyHybrid) {
 
     /** @param proved whether the handshake had succeeded on this side */
     SSLException explained(SSLException failure, boolean proved) {
-        Throwable cause = failure.getCause() instanceof CertificateException refusal ? refusal : failure;
+        Throwable cause = TokenFailures.take()
+                .<Throwable>map(ofToken -> ofToken)
+                .orElse(failure.getCause() instanceof CertificateException refusal ? refusal : failure);
         String text = String.valueOf(cause.getMessage());
         Matcher matcher = REASON.matcher(text);
         boolean ofHandshake = !proved;

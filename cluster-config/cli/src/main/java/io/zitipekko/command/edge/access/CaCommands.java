@@ -238,13 +238,13 @@ public final class CaCommands {
 
         @Option(
                 names = {"-k", "--cakey"},
-                paramLabel = "FILE",
-                description = "CA private key (PEM), used to sign the verification certificate.")
-        Path key = Path.of("");
+                paramLabel = "FILE|URL",
+                description = "CA private key (PEM) or its pkcs11:// URL, used to sign the verification certificate.")
+        String key = "";
 
         @Override
         public void run() {
-            boolean made = !authority.toString().isEmpty() && !key.toString().isEmpty();
+            boolean made = !authority.toString().isEmpty() && !key.isEmpty();
             if (made != certificate.toString().isEmpty()) {
                 throw new CommandFailure("pass either -c FILE, or both -a FILE and -k FILE");
             }
@@ -258,7 +258,7 @@ public final class CaCommands {
 
         private String proof(String token) {
             try {
-                Identity own = Identity.load(IdentityConfig.client(authority.toString(), key.toString(), null));
+                Identity own = Identity.load(IdentityConfig.client(authority.toString(), key, null));
                 return Pem.write(new CertificateAuthority(own.clientChain(), own.clientKey())
                         .issueClient(
                                 CertificateSubject.of(token, KeyPairs.p256().getPublic(), AlternativeNames.NONE),

@@ -8,6 +8,7 @@ import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
@@ -20,14 +21,21 @@ import javax.net.ssl.SSLContext;
  *
  * @param identity path of an identity file, or empty
  * @param certificate path of a PEM file with the certificate and its issuers, or empty
- * @param key path of a PEM file with the certificate's key, or empty
+ * @param key path of a PEM file with the certificate's key, or its URL in a token, or empty
  */
 record KeyFiles(String identity, String certificate, String key) {
     static final KeyFiles NONE = new KeyFiles("", "", "");
 
     /** Makes the paths absolute, because later commands may start in another folder. */
-    static KeyFiles of(Path identity, Path certificate, Path key) {
-        return new KeyFiles(absolute(identity), absolute(certificate), absolute(key));
+    static KeyFiles of(Path identity, Path certificate, String key) {
+        return new KeyFiles(
+                absolute(identity), absolute(certificate), Pkcs11Url.is(key) ? key : absolute(Path.of(key)));
+    }
+
+    /** Leaves out the key, whose URL may have a PIN. */
+    @Override
+    public String toString() {
+        return "KeyFiles[" + identity + certificate + "]";
     }
 
     private static String absolute(Path file) {

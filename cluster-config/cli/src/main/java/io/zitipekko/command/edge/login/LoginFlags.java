@@ -56,9 +56,9 @@ public final class LoginFlags {
 
     @Option(
             names = {"-k", "--client-key"},
-            paramLabel = "FILE",
-            description = "Private key of the client certificate (PEM).")
-    Path key = Path.of("");
+            paramLabel = "FILE|URL",
+            description = "Private key of the client certificate (PEM), or its pkcs11:// URL.")
+    String key = "";
 
     @Option(
             names = {"-t", "--token"},
@@ -98,7 +98,7 @@ public final class LoginFlags {
     }
 
     private KeyFiles keys() {
-        if (certificate.toString().isEmpty() != key.toString().isEmpty()) {
+        if (certificate.toString().isEmpty() != key.isEmpty()) {
             throw new CommandFailure("-c FILE and -k FILE must be used together");
         }
         return KeyFiles.of(identity, certificate, key);

@@ -105,7 +105,7 @@ public record SavedLogin(
 
     /** A login that never expires, because each command opens its own session with this identity file. */
     public static SavedLogin lasting(String url, Path identity, String caPem) {
-        return new SavedLogin(url, "", caPem, null, null, null, KeyFiles.of(identity, Path.of(""), Path.of("")));
+        return new SavedLogin(url, "", caPem, null, null, null, KeyFiles.of(identity, Path.of(""), ""));
     }
 
     /**
