@@ -1,6 +1,6 @@
 package io.zitipekko.sdk;
 
-import io.zitipekko.sdk.edge.Peers;
+import io.zitipekko.sdk.edge.EdgeChannels;
 import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.sdk.host.IncomingConnection;
 import io.zitipekko.sdk.host.LiveBinding;
@@ -8,6 +8,7 @@ import io.zitipekko.sdk.watch.IdentityDetail;
 import io.zitipekko.sdk.watch.Reachability;
 import io.zitipekko.sdk.watch.Watches;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.tls.SslContexts;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
@@ -24,13 +26,13 @@ import org.apache.pekko.stream.javadsl.Source;
 public final class TunnelerView {
     private final ZitiContext context;
     private final Watches watches;
-    private final Peers peers;
+    private final EdgeChannels channels;
     private final Reachability reachability;
 
-    TunnelerView(ZitiContext context, Watches watches, Peers peers, Reachability reachability) {
+    TunnelerView(ZitiContext context, Watches watches, EdgeChannels channels, Reachability reachability) {
         this.context = context;
         this.watches = watches;
-        this.peers = peers;
+        this.channels = channels;
         this.reachability = reachability;
     }
 
@@ -71,7 +73,12 @@ public final class TunnelerView {
      * @return ends the calls
      */
     public Runnable onPeers(Consumer<Set<TransportAddress>> listener) {
-        return peers.listen(listener);
+        return channels.peers().listen(listener);
+    }
+
+    /** See {@link EdgeChannels#onLimitQuestion}. */
+    public void onLimitQuestion(Function<LimitQuestion, CompletionStage<String>> answers) {
+        channels.onLimitQuestion(answers);
     }
 
     /** See {@link Reachability#problem}. */

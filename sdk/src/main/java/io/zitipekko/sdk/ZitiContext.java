@@ -498,7 +498,7 @@ public final class ZitiContext {
 
     TunnelerView tunnelerView() {
         return new TunnelerView(
-                this, watches, channels.peers(), new Reachability(keeper, catalog, channels, options.probeTimeout()));
+                this, watches, channels, new Reachability(keeper, catalog, channels, options.probeTimeout()));
     }
 
     /**

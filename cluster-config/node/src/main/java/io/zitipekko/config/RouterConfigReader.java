@@ -2,7 +2,9 @@ package io.zitipekko.config;
 
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.RouterSettings;
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
+import io.zitipekko.config.section.AllowSection;
 import io.zitipekko.config.section.ChannelSection;
 import io.zitipekko.config.section.FixedLimits;
 import io.zitipekko.config.section.FleetSection;
@@ -66,6 +68,11 @@ public final class RouterConfigReader {
             ConfigFiles.requireVersion(reader.root, file);
             return reader.basics(writable);
         });
+    }
+
+    /** Reads only the limits. Needs no certificates. */
+    public static AllowList readLimits(Path file) {
+        return YamlFile.read(file, System.getenv()::get, AllowSection::read);
     }
 
     /** Reads the settings for running. The certificates must exist. Adds warnings to {@code warnings}. */
@@ -190,7 +197,8 @@ public final class RouterConfigReader {
                 HealthChecksSection.read(
                         root, WebSection.ofRouter(file, warnings, clock).servers(root, reloading, identity)),
                 FleetSection.ofRouter(root, ctrl),
-                tunnel);
+                tunnel,
+                AllowSection.read(root));
         settings.link().listeners().stream()
                 .map(listener -> listener.advertise())
                 .filter(address -> !address.type().equals("tls"))

@@ -82,6 +82,7 @@ final class ConfigurationReferenceTest {
                 metrics: {}
                 healthChecks: {linkCheck: {}}
                 forwarder: {}
+                allow: {}
                 edge: {csr: {sans: {}}}
                 transport: {wss: {identity: IDENTITY}}
                 link:

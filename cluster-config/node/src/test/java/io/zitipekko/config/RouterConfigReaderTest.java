@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.RouterSettings;
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelOptions;
@@ -120,6 +121,18 @@ final class RouterConfigReaderTest {
         assertThatThrownBy(() -> read(yaml))
                 .isInstanceOf(ConfigException.class)
                 .satisfies(e -> assertThat(e.getMessage()).contains(parts).doesNotContain("\n"));
+    }
+
+    @Test
+    void theOwnersLimitsAreReadAndASlipOpensNothing() throws IOException {
+        RouterSettings settings = read(FULL + "allow: {targets: ['192.0.2.0/24:80', nas.test], names: [], routes: }\n");
+
+        assertThat(read(FULL).allowed().isOpen()).isTrue();
+        assertThat(settings.allowed()).hasToString("targets 192.0.2.0/24:80, nas.test; names none; routes none");
+        assertThat(settings.allowing(AllowList.parse("--no-host")).allowed())
+                .hasToString("targets none; names none; routes none");
+        refused(FULL + "allow: {target: [nas.test]}\n", "allow.target is unknown");
+        refused(FULL + "allow: {routes: nas.test}\n", "allow.routes: 'nas.test'");
     }
 
     @Test

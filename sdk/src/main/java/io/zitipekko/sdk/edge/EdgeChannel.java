@@ -12,6 +12,7 @@ import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.ContentTypes;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.edge.EdgeContentType;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
@@ -65,6 +66,8 @@ public final class EdgeChannel implements ChannelHandler {
 
     private final Consumer<Set<String>> onControllers;
     private volatile boolean namesControllers;
+    /** Gives the reason, or an empty string. */
+    volatile Function<LimitQuestion, CompletionStage<String>> limits = any -> CompletableFuture.completedStage("");
 
     /** @param onControllers gets the ids of the cluster's controllers, as the router tells them */
     EdgeChannel(
@@ -430,8 +433,16 @@ public final class EdgeChannel implements ChannelHandler {
                 }
             }
         }
-        channel.reply(
-                Lane.HIGH, request, Message.of(EdgeContentType.INSPECT_RESPONSE, Headers.EMPTY, answer.toString()));
+        wanted.stream()
+                .filter(name -> name.startsWith(LimitQuestion.INSPECTION))
+                .findFirst()
+                .flatMap(name -> LimitQuestion.parse(name.substring(LimitQuestion.INSPECTION.length())))
+                .map(question -> limits.apply(question).thenApply(reason -> values.put(question.name(), reason)))
+                .orElse(CompletableFuture.completedStage(values))
+                .thenRun(() -> channel.reply(
+                        Lane.HIGH,
+                        request,
+                        Message.of(EdgeContentType.INSPECT_RESPONSE, Headers.EMPTY, answer.toString())));
     }
 
     @Override

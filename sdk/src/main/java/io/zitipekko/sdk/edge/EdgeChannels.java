@@ -10,6 +10,7 @@ import io.zitipekko.transport.channel.ChannelDialer;
 import io.zitipekko.transport.channel.ChannelKind;
 import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.channel.message.Headers;
+import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.logging.LogLine;
 import io.zitipekko.transport.text.Explanation;
@@ -30,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Cancellable;
@@ -78,6 +80,8 @@ public final class EdgeChannels {
 
     private volatile boolean closed;
     private volatile Consumer<Set<String>> onControllers = ids -> {};
+    private volatile Function<LimitQuestion, CompletionStage<String>> limits =
+            any -> CompletableFuture.completedStage("");
 
     public EdgeChannels(ActorSystem system, ZitiOptions options) {
         this.system = system;
@@ -100,6 +104,11 @@ public final class EdgeChannels {
     /** @param listener gets the ids of the cluster's controllers from each router that tells them; must not block */
     public void onControllers(Consumer<Set<String>> listener) {
         onControllers = listener;
+    }
+
+    /** @param answers gives the reason, or an empty string; must not block */
+    public void onLimitQuestion(Function<LimitQuestion, CompletionStage<String>> answers) {
+        limits = answers;
     }
 
     /** Whether a connected router would tell of a change. */
@@ -309,11 +318,12 @@ public final class EdgeChannels {
                 Map.of());
         peers.connecting(dial.address());
         EdgeChannel[] made = new EdgeChannel[1];
-        ChannelDialer.dial(
-                        system,
-                        dial,
-                        channel -> made[0] = new EdgeChannel(
-                                router.name(), session.id(), channel, timer, ids -> onControllers.accept(ids)))
+        ChannelDialer.dial(system, dial, channel -> {
+                    made[0] = new EdgeChannel(
+                            router.name(), session.id(), channel, timer, ids -> onControllers.accept(ids));
+                    made[0].limits = question -> limits.apply(question);
+                    return made[0];
+                })
                 .whenComplete((channel, failure) -> {
                     if (failure != null) {
                         channels.remove(key, fresh);

@@ -191,6 +191,9 @@ final class ConnectRace {
     }
 
     private static String nameFailure(Throwable reason) {
+        if (reason instanceof TcpDialer.Forbidden) {
+            return String.valueOf(reason.getMessage());
+        }
         return reason instanceof UnknownHostException
                 ? "no address is known for this name"
                 : "DNS lookup failed (" + reason.getMessage() + ")";

@@ -189,9 +189,15 @@ public record HttpProxy(String host, int port, Optional<String> authorization) {
      */
     public Flow<ByteString, ByteString, CompletionStage<TcpConnection>> to(
             ClassicActorSystemProvider system, String server, int serverPort, Duration timeout) {
+        return to(TcpDialer.get(system), server, serverPort, timeout);
+    }
+
+    /** The same, with this dialer for the connection to the proxy. */
+    public Flow<ByteString, ByteString, CompletionStage<TcpConnection>> to(
+            TcpDialer dialer, String server, int serverPort, Duration timeout) {
         CompletableFuture<Done> connected = new CompletableFuture<>();
         return BidiFlow.fromGraph(new ProxyTunnel(this, server, serverPort, connected))
-                .join(TcpDialer.get(system).dial(host, port, timeout), Keep.right())
+                .join(dialer.dial(host, port, timeout), Keep.right())
                 .mapMaterializedValue(proxy -> proxy.thenCombine(connected, (connection, done) -> connection)
                         .toCompletableFuture()
                         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS));

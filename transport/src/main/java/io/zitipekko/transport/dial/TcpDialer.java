@@ -2,6 +2,7 @@ package io.zitipekko.transport.dial;
 
 import io.zitipekko.transport.eventloop.ReadAhead;
 import io.zitipekko.transport.tcp.SocketStage;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -26,6 +27,16 @@ public final class TcpDialer implements Extension {
 
     private final ExtendedActorSystem system;
     private final NameLookUps names;
+    private final Function<String, CompletionStage<List<InetAddress>>> lookup;
+
+    /** A lookup fails with it if the name may not be dialed. Its message is the reason of the failed dial. */
+    public static final class Forbidden extends IOException {
+        private static final long serialVersionUID = 1;
+
+        public Forbidden(String reason) {
+            super(reason);
+        }
+    }
 
     private TcpDialer(ExtendedActorSystem system) {
         this.system = system;
@@ -35,6 +46,18 @@ public final class TcpDialer implements Extension {
                 .map(NameResolver.Choice::resolver)
                 .orElse(NameResolver.SYSTEM);
         this.names = new NameLookUps(resolver, system.dispatchers().lookup("ziti.name-look-up"));
+        this.lookup = names::addresses;
+    }
+
+    private TcpDialer(TcpDialer base, Function<String, CompletionStage<List<InetAddress>>> lookup) {
+        this.system = base.system;
+        this.names = base.names;
+        this.lookup = lookup;
+    }
+
+    /** A dialer that gets the addresses of each host from this function, also of a literal one. */
+    public TcpDialer withLookup(Function<String, CompletionStage<List<InetAddress>>> other) {
+        return new TcpDialer(this, other);
     }
 
     /** The dialer of an actor system. */
@@ -78,7 +101,7 @@ public final class TcpDialer implements Extension {
     private Flow<ByteString, ByteString, CompletionStage<TcpConnection>> open(
             String host, int port, Duration timeout, Optional<InetSocketAddress> local) {
         return Flow.fromGraph(new SocketStage(
-                        () -> new ConnectRace(system, host, port, timeout, local).run(names.addresses(host)),
+                        () -> new ConnectRace(system, host, port, timeout, local).run(addresses(host)),
                         Optional.empty()))
                 .via(new ReadAhead())
                 .mapMaterializedValue(life ->
@@ -87,7 +110,7 @@ public final class TcpDialer implements Extension {
 
     /** All addresses of a name, the preferred one first. The look-up runs on a thread of its own. */
     public CompletionStage<List<InetAddress>> addresses(String host) {
-        return names.addresses(host);
+        return lookup.apply(host);
     }
 
     /** Passes the result of each look-up through a function. A tunneler needs the real addresses of names that it intercepts. */

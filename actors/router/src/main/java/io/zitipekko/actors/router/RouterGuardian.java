@@ -261,7 +261,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 ends,
                                 this::dialedNodes,
                                 start.clock(),
-                                () -> Optional.of(settings.identity().get()))));
+                                () -> Optional.of(settings.identity().get())),
+                        settings.allowed()));
         sessions = edge.map(e -> new SessionReports(
                 connections, e.sessionEvents(), settings.edge().orElseThrow().sessionValidation(), scheduler));
         connectMessages(context, apiSessions, dialers(system.classicSystem(), ends));
@@ -275,8 +276,8 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
     }
 
     private List<EgressDialer> dialers(org.apache.pekko.actor.ActorSystem system, CircuitEnds ends) {
-        List<EgressDialer> out =
-                new ArrayList<>(TransportDialer.both(system, ends, settings.transport(), start.clock()));
+        List<EgressDialer> out = new ArrayList<>(
+                TransportDialer.both(system, ends, settings.transport(), settings.allowed(), start.clock()));
         edge.ifPresent(e -> out.add(e.hostDialer()));
         tunneler.ifPresent(t -> out.add(t.dialer()));
         return out;

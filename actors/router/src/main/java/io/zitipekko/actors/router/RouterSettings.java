@@ -2,6 +2,7 @@ package io.zitipekko.actors.router;
 
 import io.zitipekko.actors.fleet.FleetPort;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.port.PortSettings;
 import io.zitipekko.actors.tunneler.port.ServicePort;
@@ -40,6 +41,7 @@ import java.util.function.Supplier;
  * @param watching its web servers, for health checks and measurements
  * @param fleet its port for the actor cluster of a fleet, if it joins that
  * @param tunnel settings of its tunneler, if it hosts or dials services itself
+ * @param allowed the limits that its owner has set, for its tunneler and its terminators
  */
 public record RouterSettings(
         RouterId id,
@@ -55,7 +57,8 @@ public record RouterSettings(
         Duration metricsInterval,
         Monitoring watching,
         Optional<FleetPort> fleet,
-        Optional<Tunnel> tunnel) {
+        Optional<Tunnel> tunnel,
+        AllowList allowed) {
     public RouterSettings {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(identity, "identity");
@@ -91,7 +94,28 @@ public record RouterSettings(
                 metricsInterval,
                 watching,
                 fleet,
-                Optional.empty());
+                Optional.empty(),
+                AllowList.OPEN);
+    }
+
+    /** The same, with these limits in place of those of the same kind. */
+    public RouterSettings allowing(AllowList other) {
+        return new RouterSettings(
+                id,
+                identity,
+                version,
+                controllers,
+                link,
+                edge,
+                transport,
+                forwarder,
+                csr,
+                dataDir,
+                metricsInterval,
+                watching,
+                fleet,
+                tunnel,
+                other.over(allowed));
     }
 
     /** A router without web servers that joins no actor cluster. */

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.tunneler;
 
+import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
@@ -7,6 +9,8 @@ import io.zitipekko.actors.tunneler.status.LastDials;
 import io.zitipekko.actors.tunneler.status.MachineProblems;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.control.LimitQuestion;
+import io.zitipekko.transport.dial.TcpDialer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,23 +36,28 @@ public final class Engine implements AutoCloseable {
     private static final AtomicInteger STARTED = new AtomicInteger();
 
     private final EngineState state;
+    private final LimitAnswers limits;
     private final ActorRef<EngineActor.Command> actor;
 
     private Engine(
-            EngineSettings settings, Function<Behavior<EngineActor.Command>, ActorRef<EngineActor.Command>> spawn) {
+            EngineSettings settings,
+            ActorSystem<?> system,
+            Function<Behavior<EngineActor.Command>, ActorRef<EngineActor.Command>> spawn) {
         this.state = new EngineState(settings);
+        this.limits = new LimitAnswers(state, new AllowedTargets(settings.allowed(), TcpDialer.get(system)));
         this.actor = spawn.apply(EngineActor.create(state));
     }
 
     /** Starts an engine that stops with this actor. */
     public static Engine start(ActorContext<?> parent, EngineSettings settings) {
-        return new Engine(settings, behavior -> parent.spawn(behavior, "tunnel"));
+        return new Engine(settings, parent.getSystem(), behavior -> parent.spawn(behavior, "tunnel"));
     }
 
     /** Starts an engine that stops with the system. */
     public static Engine start(ActorSystem<?> system, EngineSettings settings) {
         return new Engine(
                 settings,
+                system,
                 behavior -> system.systemActorOf(behavior, "tunnel-" + STARTED.incrementAndGet(), Props.empty()));
     }
 
@@ -113,6 +122,18 @@ public final class Engine implements AutoCloseable {
                         .toArray(CompletableFuture<?>[]::new))
                 .thenCombineAsync(
                         machine, (all, found) -> new StatusReport(state, state.dials.table(), cutOff, found).status());
+    }
+
+    /** The limits that the machine's owner has set. */
+    public AllowList allowed() {
+        return state.settings.allowed();
+    }
+
+    /** Why the limits block a service for the identity with this key; empty if they do not. Never fails. */
+    public CompletionStage<String> blocked(String key, LimitQuestion question) {
+        return limits.to(key, question).thenApply(reason -> reason.filter(
+                        text -> LimitQuestion.option(text).isPresent())
+                .orElse(""));
     }
 
     /** Takes the results of dials that did not come through {@link #dials}, such as a trial. */

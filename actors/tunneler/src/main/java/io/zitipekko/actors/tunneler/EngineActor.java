@@ -1,11 +1,13 @@
 package io.zitipekko.actors.tunneler;
 
+import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.health.ServerProbes;
 import io.zitipekko.actors.tunneler.host.HostSettings;
 import io.zitipekko.actors.tunneler.host.ServerDialer;
 import io.zitipekko.actors.tunneler.host.TunnelHosting;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.port.ServicePorts;
+import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -70,7 +72,8 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         this.ports = state.settings
                 .ports()
                 .map(settings -> context.spawn(
-                        Behaviors.supervise(ServicePorts.create(settings, state.dials, state.ports))
+                        Behaviors.supervise(ServicePorts.create(
+                                        settings, state.settings.allowed(), state.dials, state.ports))
                                 .onFailure(RESTART),
                         "ports"));
         context.getSelf().tell(Signal.COMPARE);
@@ -84,13 +87,15 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
 
     private static Behavior<TunnelHosting.Command> hosting(
             ActorSystem<?> system, EngineState state, HostSettings settings) {
+        AllowedTargets targets = new AllowedTargets(state.settings.allowed(), TcpDialer.get(system));
         ServerProbes probes = new ServerProbes(
-                system, system.dispatchers().lookup(DispatcherSelector.blocking()), SystemRoots::trust);
+                system, targets, system.dispatchers().lookup(DispatcherSelector.blocking()), SystemRoots::trust);
         return TunnelHosting.create(new TunnelHosting.Parts(
                 state::identities,
                 settings,
+                state.settings.allowed(),
                 state.terminators,
-                new ServerDialer(system, settings, state.circuits, state.counts),
+                new ServerDialer(system, settings, targets, state.circuits, state.counts),
                 probes::look,
                 state.settings.clock()));
     }
@@ -128,7 +133,8 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
         // First, so that no dial of a new service finds its right missing.
         state.circuits.follow(identities);
         if (!identities.equals(state.identities())) {
-            state.dials.follow(state.dials.table().next(identities, state.settings.intercepts()));
+            state.dials.follow(
+                    state.dials.table().next(identities, state.settings.intercepts(), state.settings.allowed()));
             hosting.ifPresent(actor -> actor.tell(TunnelHosting.Compare.INSTANCE));
             ports.ifPresent(actor -> actor.tell(ServicePorts.Compare.INSTANCE));
         }

@@ -55,7 +55,7 @@ final class EngineTest {
                     .withIntercepts()
                     .withLimits(new Limits(4, 1_000, 1_500))
                     .withHosting(HostSettings.BY_CONFIGS.withSockets(
-                            (system, to, source, timeout) -> Flow.of(ByteString.class)
+                            (system, dialer, to, source, timeout) -> Flow.of(ByteString.class)
                                     .mapMaterializedValue(any ->
                                             CompletableFuture.completedFuture(new TcpConnection(PROGRAM, PROGRAM))))));
 

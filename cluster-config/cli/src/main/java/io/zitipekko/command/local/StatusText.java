@@ -102,6 +102,9 @@ public record StatusText(JsonNode status, int limit, PrintStream out) {
         if (!verified.isEmpty()) {
             line("verified", "required for " + verified);
         }
+        if (status.has("limits")) {
+            line("limits", text(status, "limits"));
+        }
         if (status.has("proxy")) {
             line("proxy", text(status.path("proxy"), "address") + ", PAC file " + text(status.path("proxy"), "pacUrl"));
         }

@@ -1,5 +1,6 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.RouterConfig;
@@ -66,6 +67,9 @@ public final class RouterCommand {
         LogOptions log = new LogOptions(() -> file);
 
         @Mixin
+        LimitOptions limits = new LimitOptions();
+
+        @Mixin
         AcceptedOptions accepted = new AcceptedOptions();
 
         /** OpenZiti's service starts each router with this option. Has no effect: routers renew their certificates in time. */
@@ -76,6 +80,7 @@ public final class RouterCommand {
 
         @Override
         public Integer call() {
+            AllowList allowed = limits.given();
             if (extend) {
                 LOG.warn(
                         "--extend has no effect: this router renews its certificates automatically before they expire");
@@ -87,7 +92,7 @@ public final class RouterCommand {
                 }
             }
             accepted.apply(LOG::warn);
-            return new RouterRun(file).run((settings, node) -> ServiceManager.ready());
+            return new RouterRun(file, allowed).run((settings, node) -> ServiceManager.ready());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.run;
 
 import io.zitipekko.actors.router.RouterSettings;
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.HeadStart;
 import io.zitipekko.node.router.RouterNode;
@@ -21,11 +22,18 @@ public final class RouterRun {
     private static final Logger LOG = LoggerFactory.getLogger(RouterRun.class);
 
     private final Path file;
+    private final AllowList limits;
     /** The hooks of earlier starts last as long as the process, so they must not hold their routers. */
     private volatile @Nullable RouterNode node;
 
     public RouterRun(Path file) {
+        this(file, AllowList.OPEN);
+    }
+
+    /** @param limits replace those of the same kind in the file */
+    public RouterRun(Path file, AllowList limits) {
         this.file = file;
+        this.limits = limits;
     }
 
     /**
@@ -37,8 +45,12 @@ public final class RouterRun {
         HeadStart.ofRouter();
         while (true) {
             List<String> warnings = new ArrayList<>();
-            RouterSettings settings = RouterConfigReader.readForRun(file, warnings);
+            RouterSettings settings =
+                    RouterConfigReader.readForRun(file, warnings).allowing(limits);
             warnings.forEach(LOG::warn);
+            if (!settings.allowed().isOpen()) {
+                LOG.info("limits: {}", settings.allowed());
+            }
             RouterNode started = Foreground.await(RouterNode.start(settings, Clock.systemUTC()));
             node = started;
             var listeners = started.running().listeners().keySet();

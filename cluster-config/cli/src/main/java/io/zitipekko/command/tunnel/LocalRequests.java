@@ -24,6 +24,7 @@ import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.address.IpLiteral;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.text.Explanation;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -185,6 +186,16 @@ final class LocalRequests {
     /** Whether a program that dials this address, or else the service's first one, gets to this service. */
     private Steps address(DialedService service, String address) {
         Steps steps = Steps.none(service.identity().catalog().name(), service.name());
+        Optional<String> blocked =
+                service.problem().filter(reason -> LimitQuestion.option(reason).isPresent());
+        // The limits may leave some of its addresses.
+        if (blocked.isPresent()
+                && (address.isEmpty()
+                        || service.intercept()
+                                .flatMap(left -> table().find(client(address, left)))
+                                .isEmpty())) {
+            return steps.failed("address", blocked.get(), "If you want that, restart the tunneler with this option.");
+        }
         if (service.intercept().isEmpty()) {
             return steps.failed(
                     "address",

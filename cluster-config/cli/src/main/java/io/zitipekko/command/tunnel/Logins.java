@@ -8,6 +8,7 @@ import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.node.tunnel.SdkOverlay;
+import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.transport.refusal.PlainText;
@@ -108,6 +109,7 @@ final class Logins {
         }
         if (ziti != null) {
             LOG.info("logged in with {}", key);
+            TunnelerView.of(ziti).onLimitQuestion(question -> engine.blocked(key, question));
             engine.add(key, SdkOverlay.following(system, ziti));
         } else if (failure != null) {
             engine.add(key, Overlay.unavailable(Explanation.of(failure)));

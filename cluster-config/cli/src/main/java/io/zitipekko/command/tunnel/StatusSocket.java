@@ -71,6 +71,7 @@ final class StatusSocket {
                         .addSerializer(Optional.class, new StdDelegatingSerializer(new AsText())));
         ObjectNode json = mapper.valueToTree(Foreground.await(engine.checked(machine(""))));
         json.put("pid", ProcessHandle.current().pid());
+        json.put("limits", engine.allowed().toString());
         frontEnds.forEach((key, state) -> json.set(key, mapper.valueToTree(state.get())));
         return json;
     }

@@ -1,9 +1,11 @@
 package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.logging.LogOptions;
+import io.zitipekko.command.run.LimitOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,6 +67,9 @@ final class TunnelOptions {
     CredentialOptions credentials = new CredentialOptions();
 
     @Mixin
+    LimitOptions limits = new LimitOptions();
+
+    @Mixin
     LogOptions log = new LogOptions();
 
     @Spec(Spec.Target.MIXEE)
@@ -73,6 +78,9 @@ final class TunnelOptions {
 
     /** The state directory, if {@code up} runs this tunneler. */
     Optional<Path> home = Optional.empty();
+
+    /** Those of {@code up}, for the kinds that have no option here. */
+    AllowList stored = AllowList.OPEN;
 
     /** Starts the engine, and returns when the identities of {@code -i} are logged in. */
     RunningTunnel start(EngineSettings settings) {
@@ -88,7 +96,12 @@ final class TunnelOptions {
             throw new CommandFailure("--identity-dir " + directory + " is not a directory");
         }
         warnOfIgnored();
-        return RunningTunnel.start(settings, files, Optional.ofNullable(directory), credentials, frontEnd);
+        return RunningTunnel.start(
+                settings.allowing(limits.given().over(stored)),
+                files,
+                Optional.ofNullable(directory),
+                credentials,
+                frontEnd);
     }
 
     private void warnOfIgnored() {

@@ -2,6 +2,7 @@ package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
 import io.zitipekko.command.CommandFailure;
@@ -11,6 +12,7 @@ import io.zitipekko.command.run.Foreground;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 
 /** The tunneler of {@code up}, with its options. It intercepts if it can, and otherwise offers the proxy. */
@@ -25,13 +27,14 @@ public final class UpTunneler {
     CredentialOptions credentials = new CredentialOptions();
 
     /** Blocks until the process is stopped, and returns the exit code. */
-    public int run(Path state, Path identities) {
+    public int run(Path state, Path identities, AllowList limits) {
         intercept.stateDirectory = Objects.requireNonNullElse(intercept.stateDirectory, state);
         InterceptionSettings settings = intercept.settings();
         TunnelOptions options = new TunnelOptions();
         options.directory = identities;
         options.credentials = credentials;
         options.home = Optional.of(state);
+        options.stored = limits;
         try {
             return InterceptCommand.run(options, settings, UpTunneler::announce);
         } catch (CommandFailure e) {
@@ -44,7 +47,7 @@ public final class UpTunneler {
             LocalRequests.serve(tunnel, options.home, false);
             ServiceSummary.print(tunnel.engine());
             System.out.println("Hosting works, but programs reach services only through a proxy, because "
-                    + reason(unavailable, identities));
+                    + reason(unavailable, identities, limits));
             System.out.println(guide);
             return tunnel.untilStopped();
         }
@@ -60,12 +63,15 @@ public final class UpTunneler {
         }
     }
 
-    /** The token is spent, so root needs these identities. */
-    private static String reason(InterceptionUnavailableException unavailable, Path identities) {
+    /** The token is spent, so root needs these identities. And {@code tunnel run} reads no stored limits. */
+    private static String reason(InterceptionUnavailableException unavailable, Path identities, AllowList limits) {
         return unavailable.missing() == InterceptionUnavailableException.Missing.CAPABILITY
                 ? "interception needs root or CAP_NET_ADMIN." + System.lineSeparator()
                         + "To reach them by name from every program, stop this and run: sudo " + Launcher.typed()
                         + " tunnel run --identity-dir " + Launcher.quoted(identities.toString())
+                        + limits.spelledOut().options().stream()
+                                .map(option -> " " + Launcher.quoted(option))
+                                .collect(Collectors.joining())
                 : unavailable.getMessage() + ".";
     }
 }

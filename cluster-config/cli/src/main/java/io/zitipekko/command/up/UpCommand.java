@@ -1,12 +1,16 @@
 package io.zitipekko.command.up;
 
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.logging.LogOptions;
+import io.zitipekko.command.run.LimitOptions;
+import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.command.tunnel.UpTunneler;
+import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.enroll.Enrollment;
@@ -21,10 +25,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,6 +75,17 @@ public final class UpCommand implements Callable<Integer> {
     @Option(names = "--enroll-only", description = "Enroll, and exit.")
     boolean enrollOnly;
 
+    @Option(
+            names = "--strict",
+            negatable = true,
+            description = "Host only on loopback, and intercept only names below .ziti, besides what --allow options"
+                    + " add. Later runs keep all limits; --no-strict ends this one.")
+    @Nullable
+    Boolean strict;
+
+    @Mixin
+    LimitOptions limits = new LimitOptions();
+
     @Mixin
     KeyOption key = new KeyOption();
 
@@ -86,6 +101,8 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        AllowList given = limits.given().over(Boolean.TRUE.equals(strict) ? AllowList.STRICT : AllowList.OPEN);
+        boolean notStrict = Boolean.FALSE.equals(strict);
         Optional<String> script = service ? Optional.of(requireService()) : Optional.empty();
         UpHome home = new UpHome(folder != null ? folder : (service ? UpFolder.OF_ROOT : UpFolder.usual()).path());
         if (!service && UpService.owns(home) && !UpService.USER.equals(System.getProperty("user.name"))) {
@@ -110,30 +127,41 @@ public final class UpCommand implements Callable<Integer> {
         // Before anything is written.
         Optional<TransportAddress> advertised = own.map(text -> AddressOption.read(text, AddressOption.ROUTER_PORT));
         if (script.isPresent()) {
-            new UpService(script.get(), forRouter).install(home, token, own);
+            List<String> options = new ArrayList<>(given.options());
+            if (notStrict) {
+                options.add("--no-strict");
+            }
+            new UpService(script.get(), forRouter).install(home, token, own, options);
             return 0;
         }
         Optional<Pkcs11Url> keyUrl = key.url();
         Closeable lock = home.lock();
         try (lock) {
             home.noteProcess();
+            AllowList allowed = new StoredLimits(home.folder()).update(given, notStrict);
             if (forRouter) {
                 UpRouter router = new UpRouter(home, advertised);
                 if (token.isPresent() && !(home.hasUsed(token.get()) && router.isEnrolled())) {
                     router.enroll(token.get(), keyUrl);
                 }
                 keyUrl.ifPresent(new UpKeys(home)::requireEnrolledWith);
-                return enrollOnly ? 0 : router.run();
+                print(allowed.over(RouterConfigReader.readLimits(home.routerFile())));
+                return enrollOnly ? 0 : router.run(allowed);
             }
             if (token.isPresent() && !(home.hasUsed(token.get()) && Files.exists(home.identityFile(token.get())))) {
                 enrollIdentity(home, token.get(), keyUrl);
             }
             keyUrl.ifPresent(new UpKeys(home)::requireEnrolledWith);
-            return enrollOnly ? 0 : tunneler.run(home.folder(), home.identities());
+            print(allowed);
+            return enrollOnly ? 0 : tunneler.run(home.folder(), home.identities(), allowed);
         }
     }
 
-    /** The unit runs a plain {@code up}, so other options would be lost. */
+    private static void print(AllowList limits) {
+        System.out.println("Limits: " + limits + "." + (limits.isOpen() ? " 'up --strict' narrows that." : ""));
+    }
+
+    /** The unit runs a plain {@code up}, so options that are not stored would be lost. */
     private String requireService() {
         for (OptionSpec option :
                 Objects.requireNonNull(command).commandLine().getParseResult().matchedOptions()) {
@@ -142,7 +170,7 @@ public final class UpCommand implements Callable<Integer> {
                         "--service does not take --key: enroll with 'up TOKEN --key URL --enroll-only', let"
                                 + " the unit use the device (see 'Hardware keys' in docs/guides/certificates.md), and run 'up --service'");
             }
-            if (!Set.of("--service", "--address").contains(option.longestName())) {
+            if (!option.longestName().matches("--(service|address|(no-)?strict|no-host|allow-.*)")) {
                 throw new CommandFailure("--service does not take " + option.longestName()
                         + ": leave it out, and change the unit's ExecStart with 'systemctl edit' if you need it");
             }

@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.enrollment.KeyEnrollments;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.local.UpFolder;
+import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.PrivateHome;
 import io.zitipekko.pki.PkiFolder;
@@ -39,6 +40,7 @@ record UpHome(Path folder) {
             "endpoints.yml",
             InterceptionSettings.ADDRESS_FILE,
             "proxy-password",
+            StoredLimits.FILE,
             "up.pid",
             "up.lock");
 

@@ -1,5 +1,6 @@
 package io.zitipekko.command.up;
 
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.RouterRun;
@@ -118,13 +119,13 @@ record UpRouter(UpHome home, Optional<TransportAddress> address) {
     }
 
     /** Blocks until the router ends or this thread is interrupted. Returns the exit code. */
-    int run() throws IOException {
+    int run(AllowList limits) throws IOException {
         if (!advertises(text().orElse(""))) {
             throw new CommandFailure(
                     "the router in " + home.folder() + " has another address, which its certificate names: leave"
                             + " out --address, or get a new token with 'invite NAME --router --re-enroll --address HOST'");
         }
-        RouterRun router = new RouterRun(home.routerFile());
+        RouterRun router = new RouterRun(home.routerFile(), limits);
         int code = router.run((settings, node) -> ServiceManager.ready());
         Foreground.await(router.stop());
         return code;

@@ -63,8 +63,12 @@ record UpService(String script, boolean router) {
         return router ? ROUTER_UNIT : TUNNEL_UNIT;
     }
 
-    /** @param address for a router; may be empty */
-    void install(UpHome home, Optional<PastedInvitation> token, Optional<String> address) throws IOException {
+    /**
+     * @param address for a router; may be empty
+     * @param options for the run that enrolls, which stores them
+     */
+    void install(UpHome home, Optional<PastedInvitation> token, Optional<String> address, List<String> options)
+            throws IOException {
         if (!run("", List.of("id", USER)).ok()) {
             require("useradd", "--system", "--user-group", "--no-create-home", "--shell=/usr/sbin/nologin", USER);
         }
@@ -91,6 +95,7 @@ record UpService(String script, boolean router) {
         List<String> enroll =
                 asUser("up", "-", "--enroll-only", "--home", home.folder().toString());
         address.ifPresent(own -> enroll.add("--address=" + own));
+        enroll.addAll(options);
         Result enrolled = run(token.map(PastedInvitation::jwt).orElse(""), enroll);
         if (!enrolled.ok()) {
             if (wasRunning) {

@@ -18,6 +18,8 @@ import io.zitipekko.transport.address.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -187,17 +189,59 @@ class ServerIT {
     }
 
     @Test
-    void aRouterBehindNatLinksButAdvertisesNothing() throws InterruptedException {
-        Thread router = inBackground("up", invite("office --router"), "--home", machine("office"));
-        try {
+    void aRouterBehindNatLinksButAdvertisesNothingAndKeepsToItsLimits() throws InterruptedException, IOException {
+        Thread router = inBackground("up", invite("office --router"), "--home", machine("office"), "--no-host");
+        try (ServerSocketChannel lan = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
             var client = SavedLogin.load().client();
             await().atMost(PATIENCE).until(() -> client.links().size() == 1);
 
             assertThat(list("edge-routers", "name=\"office\"").findValue("supportedProtocols"))
                     .isEmpty();
+
+            int port = lan.socket().getLocalPort();
+            run("expose", "nas", "--on", "office", "--to", "127.0.0.1:" + port, "--allow", "router1");
+            awaitExplained("FAILED +host +host 'office' refuses: .*--no-host");
+            for (String binding : List.of("transport", "edge_transport")) {
+                run("fabric", "create", "terminator", "nas", "office", "tcp:127.0.0.1:" + port, "--binding", binding);
+                awaitExplained("FAILED +target .*--no-host");
+                client.delete(
+                        "terminators",
+                        client.list("terminators", "binding=\"" + binding + "\"")
+                                .at("/data/0/id")
+                                .asText());
+            }
+            run("unexpose", "nas");
+            lan.configureBlocking(false);
+            assertThat(lan.accept()).isNull();
         } finally {
             end(router);
         }
+    }
+
+    private static void awaitExplained(String pattern) {
+        await().pollInSameThread()
+                .pollInterval(Duration.ofMillis(500))
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(printed(() -> CommandLines.run("explain", "router1", "nas")))
+                        .containsPattern(pattern));
+    }
+
+    @Test
+    void upKeepsItsLimitsAndDoesNotStartWithoutThem() throws IOException {
+        String[] up = {"up", invite("limited"), "--enroll-only", "--home", machine("limited")};
+
+        assertThat(run(up)).contains("Limits: open");
+        assertThat(run(with(up, "--strict"))).contains("Limits: targets localhost; names *.ziti; routes none.");
+        assertThat(run(with(up, "--no-host"))).contains("Limits: targets none; names *.ziti; routes none.");
+        assertThat(refusal(with(up, "--allow-route", ""))).contains("--allow-route: ''");
+        assertThat(run(with(up, "--no-strict"))).contains("Limits: targets none; names open; routes open.");
+
+        Files.writeString(Path.of(machine("limited"), "limits"), "--no-hots");
+        assertThat(refusal(up)).contains("cannot use the limits", "--no-hots");
+    }
+
+    private static String[] with(String[] command, String... options) {
+        return Stream.concat(Stream.of(command), Stream.of(options)).toArray(String[]::new);
     }
 
     @Test

@@ -48,6 +48,7 @@ class TunnelCommandIT {
                             "echo:" + port + ":udp",
                             "--identity-dir",
                             identities.toString(),
+                            "--allow-target=127.0.0.1:" + (port + 1),
                             "--svcPollRate=5",
                             "--cli-agent=false");
             RunningTunnel tunnel = command.start();
@@ -62,6 +63,7 @@ class TunnelCommandIT {
                                     hosted.cost() == 7 && hosted.problem().isEmpty());
                 });
                 assertThat(tunnel.engine().nodes()).hasSizeGreaterThan(1);
+                assertThat(tunnel.engine().allowed().toString()).startsWith("targets 127.0.0.1:" + (port + 1));
 
                 exchangeDatagrams(port, udp);
                 tcp.setSoTimeout(PATIENCE);

@@ -231,6 +231,51 @@ final class LaptopIT {
 
     @Test
     @Order(5)
+    void theOwnersLimitsHoldAndAreNamedAtBothEnds() {
+        until(user, "status", 0, "limits +open");
+        admin("expose lan --on alice --to 10.0.0.1:3128 --allow alice --allow router1");
+        admin("expose com --on router1 --to 7000 --name *.com --allow alice");
+        admin("expose net --on router1 --to 7000 --name 192.0.2.0/24 --allow alice");
+
+        restart("--strict").awaitLine("Limits: targets localhost; names *.ziti; routes none.");
+        up.awaitLine("Connected as alice");
+
+        assertThat(until(user, "status", 1, "lan +alice .* --allow-target 10.0.0.1:3128"))
+                .containsPattern("com +alice .* --allow-name '\\*.com'")
+                .containsPattern("net +alice .* --allow-route 192.0.2.0/24")
+                .containsPattern("limits +targets localhost");
+        until(user, "explain com", 1, "FAILED +address .* --allow-name");
+        until(user, "explain lan", 1, "FAILED +host .* must add --allow-target\\n");
+        until(server, "explain router1 lan", 1, "FAILED +host .* --allow-target 10.0.0.1:3128");
+        until(server, "explain alice net", 1, "FAILED +address .* --allow-route 192.0.2.0/24");
+        until(server, "status", 1, "lan has no host");
+        try (Running socks = laptop.start(behindProxy("tunnel", "socks"))) {
+            socks.awaitLine("com has no address: a name is outside the machine's limits");
+        }
+        assertThat(connect("db.ziti", 7000)).isZero();
+        assertThat(laptop.attempt("getent hosts shop.com").output()).doesNotContain("100.");
+        assertThat(laptop.run("nft list ruleset")).doesNotContain("192.0.2.");
+
+        restart("--allow-target", "10.0.0.1:3128", "--allow-name", "*.com", "--allow-route", "192.0.2.0/24")
+                .awaitLine("Limits: targets localhost, 10.0.0.1:3128; names *.ziti, *.com; routes 192.0.2.0/24.");
+        up.awaitLine("Connected as alice");
+
+        until(user, "explain lan", 0, "can dial");
+        assertThat(connect("shop.com", 7000)).isZero();
+        assertThat(connect("192.0.2.9", 7000)).isZero();
+    }
+
+    private static Running restart(String... options) {
+        until(user, "down", 0, "Disconnected");
+        up.finish();
+        List<String> command = behindProxy("up", "--home", folder + "/up");
+        command.addAll(List.of(options));
+        up = laptop.start(command);
+        return up;
+    }
+
+    @Test
+    @Order(6)
     void aRevokedIdentityIsToldToAskAnAdministrator() {
         admin("revoke alice");
 
@@ -239,7 +284,7 @@ final class LaptopIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void downStopsTheTunnelerAndForgetRemovesItsFiles() {
         until(user, "down", 0, "Disconnected");
 

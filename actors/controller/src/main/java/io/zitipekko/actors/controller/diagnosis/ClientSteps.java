@@ -24,9 +24,12 @@ record ClientSteps(ModelView view, FabricDirectory fabric, Question question, Se
     /**
      * @param routers those that the identity is known to be connected to
      * @param usable those that it may use for the service
+     * @param limits the step if those of its machine block the service
      */
-    CompletionStage<List<Step>> all(Collection<RouterId> routers, List<RouterId> usable) {
-        return connection(routers, usable).thenApply(client -> Stream.concat(address().stream(), client.stream())
+    CompletionStage<List<Step>> all(
+            Collection<RouterId> routers, List<RouterId> usable, CompletionStage<Optional<Step>> limits) {
+        return connection(routers, usable).thenCombine(limits, (client, blocked) -> Stream.concat(
+                        blocked.or(this::address).stream(), client.stream())
                 .toList());
     }
 

@@ -221,6 +221,7 @@ public final class Diagnosis {
                 .stream().limit(MOST_ROUTERS).toList();
         Map<String, String> appData = DialTarget.of(view, identity, service, Optional.empty(), question.address())
                 .appData();
+        LimitSteps limits = new LimitSteps(view, fabric, identities, question, service);
         return posture(view, question, service, status, Stream.concat(connected.stream(), usable.stream()))
                 .thenCompose(posture -> {
                     steps.addAll(posture);
@@ -237,15 +238,16 @@ public final class Diagnosis {
                 })
                 .thenCompose(last -> {
                     steps.addAll(last.steps());
-                    return last.chosen()
-                            .filter(any -> !own)
-                            .map(chosen ->
-                                    connections(view, Optional.of(identity.id()), service, chosen, question.api()))
-                            .orElse(CompletableFuture.completedStage(List.of()));
+                    return limits.correct(steps, policies, last.chosen()).thenApply(done -> last);
                 })
+                .thenCompose(last -> last.chosen()
+                        .filter(any -> !own)
+                        .map(chosen -> connections(view, Optional.of(identity.id()), service, chosen, question.api()))
+                        .orElse(CompletableFuture.completedStage(List.of())))
                 .thenCompose(connections -> (Step.Result.of(steps) == Step.Result.FAILED
                                 ? CompletableFuture.<List<Step>>completedStage(List.of())
-                                : new ClientSteps(view, fabric, question, service).all(status.routers(), usable))
+                                : new ClientSteps(view, fabric, question, service)
+                                        .all(status.routers(), usable, limits.client()))
                         .thenApply(last -> {
                             steps.addAll(last);
                             return new Answer(steps, appData, connections);

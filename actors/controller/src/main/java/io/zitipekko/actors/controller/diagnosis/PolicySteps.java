@@ -221,6 +221,11 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         return absent(binders.get(0));
     }
 
+    /** The identity that should host the service, if nothing does. */
+    Optional<Identity> missingHost() {
+        return terminators().isEmpty() ? binders().stream().findFirst() : Optional.empty();
+    }
+
     /** Why an identity that may host the service does not. */
     private Step absent(Identity host) {
         String text = quoted(host.name()) + " does not host " + quoted(service.name());

@@ -222,8 +222,11 @@ record RouteSteps(
             }
             String reason = RefusalText.reason(result.get().reason());
             return result.get().router().equals(terminator.routerId())
-                    ? TARGET.failed(host + " failed: " + PlainText.of(reason))
-                            .fix("Start the server behind this host, or correct the address that the host connects to.")
+                    ? LimitSteps.ofHost(TARGET, host, PlainText.of(reason))
+                            .orElseGet(
+                                    () -> TARGET.failed(host + " failed: " + PlainText.of(reason))
+                                            .fix(
+                                                    "Start the server behind this host, or correct the address that the host connects to."))
                     : TARGET.failed("router "
                                     + quoted(Names.router(view, result.get().router()))
                                     + " did not route the trial connection: " + PlainText.of(reason))

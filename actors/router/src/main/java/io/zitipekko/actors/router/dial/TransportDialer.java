@@ -3,6 +3,8 @@ package io.zitipekko.actors.router.dial;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.circuit.TcpEnd;
+import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.RouteErrorCode;
@@ -39,6 +41,7 @@ public final class TransportDialer implements EgressDialer {
     private final ClassicActorSystemProvider system;
     private final CircuitEnds ends;
     private final RouterSettings.TransportDial settings;
+    private final AllowedTargets targets;
     private final Clock clock;
 
     private TransportDialer(
@@ -46,20 +49,26 @@ public final class TransportDialer implements EgressDialer {
             ClassicActorSystemProvider system,
             CircuitEnds ends,
             RouterSettings.TransportDial settings,
+            AllowList allowed,
             Clock clock) {
         this.binding = binding;
         this.system = system;
         this.ends = ends;
         this.settings = settings;
+        this.targets = new AllowedTargets(allowed, TcpDialer.get(system));
         this.clock = clock;
     }
 
     /** A dialer for each of the two bindings. */
     public static List<TransportDialer> both(
-            ClassicActorSystemProvider system, CircuitEnds ends, RouterSettings.TransportDial settings, Clock clock) {
+            ClassicActorSystemProvider system,
+            CircuitEnds ends,
+            RouterSettings.TransportDial settings,
+            AllowList allowed,
+            Clock clock) {
         return List.of(
-                new TransportDialer(TRANSPORT, system, ends, settings, clock),
-                new TransportDialer(EDGE_TRANSPORT, system, ends, settings, clock));
+                new TransportDialer(TRANSPORT, system, ends, settings, allowed, clock),
+                new TransportDialer(EDGE_TRANSPORT, system, ends, settings, allowed, clock));
     }
 
     @Override
@@ -107,7 +116,7 @@ public final class TransportDialer implements EgressDialer {
         return ServerConnection.join(
                         system,
                         address,
-                        TcpDialer.get(system).dial(address.host(), address.port(), timeout),
+                        targets.dialer(address.port()).dial(address.host(), address.port(), timeout),
                         local::abandon,
                         data)
                 .thenApply(known::with);
@@ -116,13 +125,16 @@ public final class TransportDialer implements EgressDialer {
     /** No address is called invalid: the controller would delete a terminator that another router can serve. */
     @Override
     public CompletionStage<TerminatorState> validate(String terminatorId, String destination) {
-        TerminatorState state;
+        TransportAddress address;
         try {
-            state = new TerminatorState.Valid(tcpAddress(destination).toString());
+            address = tcpAddress(destination);
         } catch (RouteException e) {
-            state = new TerminatorState.Undecided();
+            return CompletableFuture.completedFuture(new TerminatorState.Undecided());
         }
-        return CompletableFuture.completedFuture(state);
+        return targets.blocked(address.host(), address.port())
+                .thenApply(blocked -> blocked.isPresent()
+                        ? new TerminatorState.Undecided()
+                        : new TerminatorState.Valid(address.toString()));
     }
 
     private static TransportAddress tcpAddress(String destination) {

@@ -318,12 +318,19 @@ public final class EdgeSide implements AutoCloseable {
                 EdgeContentType.CONN_INSPECT_REQUEST,
                 Headers.builder().int32(EdgeHeader.CONN_ID, 0).build(),
                 "");
-        Collection<EdgeConnection> sdks =
-                EntityId.isPossible(identity) ? services.registry().of(new IdentityId(identity)) : List.of();
-        sdks.stream().limit(MOST_ASKED).forEach(sdk -> sdk.channel()
-                .request(Lane.HIGH, request, RESPONSE_TIME)
-                .thenRun(() -> responded.complete(true)));
+        List<EdgeConnection> sdks = channelsOf(identity);
+        sdks.forEach(sdk ->
+                sdk.channel().request(Lane.HIGH, request, RESPONSE_TIME).thenRun(() -> responded.complete(true)));
         return responded.completeOnTimeout(false, sdks.isEmpty() ? 0 : RESPONSE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** As many of an identity's channels as may be asked at once. */
+    public List<EdgeConnection> channelsOf(String identity) {
+        return EntityId.isPossible(identity)
+                ? services.registry().of(new IdentityId(identity)).stream()
+                        .limit(MOST_ASKED)
+                        .toList()
+                : List.of();
     }
 
     private static Stream<NegotiatedTls> tls(Collection<EdgeConnection> channels) {

@@ -15,6 +15,7 @@ import io.zitipekko.actors.router.link.LinkTable;
 import io.zitipekko.actors.router.link.RouterLink;
 import io.zitipekko.actors.router.tunnel.Tunneler;
 import io.zitipekko.transport.control.EdgeTls;
+import io.zitipekko.transport.control.LimitQuestion;
 import io.zitipekko.transport.control.StackDump;
 import io.zitipekko.transport.control.proto.LinkConn;
 import io.zitipekko.transport.control.proto.LinkConnState;
@@ -81,6 +82,10 @@ public final class RouterInspections {
                 .onEach(
                         EdgeTls.RESPONDS,
                         identity -> edge.map(side -> side.responds(identity).thenApply(Object::toString)))
+                .onEach(LimitQuestion.INSPECTION, text -> LimitQuestion.parse(text)
+                        .flatMap(question -> tunneler.flatMap(own -> own.blocked(question))
+                                .or(() -> edge.map(
+                                        side -> SdkLimits.ask(side.channelsOf(question.identity()), question)))))
                 .on("router-data-model-index", () -> position().toString())
                 .on("router-controllers", () -> controllers(controllers.status())
                         .toString());

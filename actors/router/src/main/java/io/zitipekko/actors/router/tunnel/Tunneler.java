@@ -5,11 +5,14 @@ import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.actors.router.dial.EgressDialer;
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.host.HostSettings;
 import io.zitipekko.actors.tunneler.port.PortSettings;
+import io.zitipekko.transport.control.LimitQuestion;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -21,12 +24,14 @@ public final class Tunneler implements AutoCloseable {
             SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(10), 0.1);
 
     private final TunnelTerminators terminators = new TunnelTerminators();
+    private final String key;
     private final Engine engine;
     private final EgressDialer dialer;
     private final Registration controllers;
     private final Optional<RouterInterception> interception;
 
-    private Tunneler(ActorContext<?> parent, TunnelParts parts) {
+    private Tunneler(ActorContext<?> parent, TunnelParts parts, AllowList allowed) {
+        this.key = parts.router().value();
         ActorRef<TerminatorAnnouncer.Command> announcer = parent.spawn(
                 Behaviors.supervise(TerminatorAnnouncer.create(parts, terminators))
                         .onFailure(RESTART),
@@ -34,10 +39,8 @@ public final class Tunneler implements AutoCloseable {
         this.dialer = new TunnelDialer(parent.getSystem(), parts, terminators);
         this.controllers = parts.controllers()
                 .onChange(controller -> announcer.tell(TerminatorAnnouncer.ControllerConnected.INSTANCE));
-        this.engine = Engine.start(parent, settings(parts));
-        engine.add(
-                parts.router().value(),
-                new RouterOverlay(parts, terminators, announcer, parts.localEnd(parent.getSystem())));
+        this.engine = Engine.start(parent, settings(parts).allowing(allowed));
+        engine.add(key, new RouterOverlay(parts, terminators, announcer, parts.localEnd(parent.getSystem())));
         this.interception = parts.settings()
                 .interception()
                 .map(settings -> new RouterInterception(parent.getSystem(), engine, settings));
@@ -45,8 +48,8 @@ public final class Tunneler implements AutoCloseable {
     }
 
     /** Starts its actors. */
-    public static Tunneler start(ActorContext<?> parent, TunnelParts parts) {
-        return new Tunneler(parent, parts);
+    public static Tunneler start(ActorContext<?> parent, TunnelParts parts, AllowList allowed) {
+        return new Tunneler(parent, parts, allowed);
     }
 
     private static EngineSettings settings(TunnelParts parts) {
@@ -63,6 +66,11 @@ public final class Tunneler implements AutoCloseable {
     /** Connects the clients of hosted services. */
     public EgressDialer dialer() {
         return dialer;
+    }
+
+    /** Empty for a question about another identity. */
+    public Optional<CompletionStage<String>> blocked(LimitQuestion question) {
+        return question.identity().equals(key) ? Optional.of(engine.blocked(key, question)) : Optional.empty();
     }
 
     /** The hosted terminators. */

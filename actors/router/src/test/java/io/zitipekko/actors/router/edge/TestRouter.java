@@ -13,6 +13,7 @@ import io.zitipekko.actors.router.edge.session.ApiSessionTable;
 import io.zitipekko.actors.router.edge.session.LegacyApiSession;
 import io.zitipekko.actors.router.forwarder.Faults;
 import io.zitipekko.actors.router.forwarder.Forwarder;
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.ChannelHandler;
 import io.zitipekko.transport.channel.ChannelOptions;
@@ -133,7 +134,11 @@ final class TestRouter {
                 Stream.concat(
                                 Stream.of(edge.hostDialer()),
                                 TransportDialer.both(
-                                        kit.system(), ends, RouterSettings.TransportDial.DEFAULT, Clock.systemUTC())
+                                        kit.system(),
+                                        ends,
+                                        RouterSettings.TransportDial.DEFAULT,
+                                        AllowList.OPEN,
+                                        Clock.systemUTC())
                                         .stream())
                         .toList(),
                 100,

@@ -11,6 +11,7 @@ import io.zitipekko.actors.router.circuit.CircuitEnds;
 import io.zitipekko.actors.router.dial.RouteHandler;
 import io.zitipekko.actors.router.forwarder.Faults;
 import io.zitipekko.actors.router.forwarder.Forwarder;
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.port.ServicePort;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
@@ -180,7 +181,7 @@ final class TunnelerTest {
                 Optional::empty);
         CompletableFuture<Tunneler> started = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
-            started.complete(Tunneler.start(context, parts));
+            started.complete(Tunneler.start(context, parts, AllowList.OPEN));
             return Behaviors.empty();
         }));
         tunneler = started.join();

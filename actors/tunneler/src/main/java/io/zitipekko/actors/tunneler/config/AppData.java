@@ -66,6 +66,11 @@ public record AppData(Map<String, String> values) {
         return new AppData(values);
     }
 
+    /** The name that the client has dialed, or else the IP address. */
+    public Optional<String> host() {
+        return find(HOST).or(() -> find(IP));
+    }
+
     /** Fills a template with this client's values. Its destination's name and IP address stand in for each other. */
     public String fill(String template, Catalog identity) {
         if (template.indexOf('$') < 0) {

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.dial;
 
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.config.PortRange;
 import io.zitipekko.actors.tunneler.overlay.Client;
@@ -79,8 +80,9 @@ public final class DialTable {
      * The table after a change. Reads only the configs that differ from those of this one.
      *
      * @param intercepts whether to read the services' addresses; the same as for this table
+     * @param allowed also the same
      */
-    public DialTable next(List<ServedIdentity> identities, boolean intercepts) {
+    public DialTable next(List<ServedIdentity> identities, boolean intercepts, AllowList allowed) {
         return new DialTable(
                 List.copyOf(identities),
                 identities.stream()
@@ -92,7 +94,7 @@ public final class DialTable {
                                                 known.service().configs().equals(service.configs()))
                                         .map(known -> new DialedService(
                                                 identity, service, known.options(), known.intercept(), known.problem()))
-                                        .orElseGet(() -> DialedService.of(identity, service, intercepts))))
+                                        .orElseGet(() -> DialedService.of(identity, service, intercepts, allowed))))
                         .toList());
     }
 

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.tunneler.dial;
 
+import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.actors.tunneler.allow.AllowedAddresses;
 import io.zitipekko.actors.tunneler.config.DialOptions;
 import io.zitipekko.actors.tunneler.config.Intercept;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
@@ -10,7 +12,7 @@ import java.util.Optional;
  * A service that an identity may dial.
  *
  * @param intercept empty if it has no usable config for that, or if the engine does not intercept
- * @param problem why a config cannot be used
+ * @param problem why a config cannot be used, or which of its addresses the machine's limits leave out
  */
 public record DialedService(
         ServedIdentity identity,
@@ -18,12 +20,18 @@ public record DialedService(
         DialOptions options,
         Optional<Intercept> intercept,
         Optional<String> problem) {
-    static DialedService of(ServedIdentity identity, Service service, boolean intercepts) {
+    static DialedService of(ServedIdentity identity, Service service, boolean intercepts, AllowList allowed) {
         DialOptions options = DialOptions.NONE;
         try {
             options = DialOptions.read(service.configs());
             Optional<Intercept> intercept = intercepts ? Intercept.read(service.configs()) : Optional.empty();
-            return new DialedService(identity, service, options, intercept, Optional.empty());
+            Optional<AllowedAddresses> part = intercept.map(all -> AllowedAddresses.of(all, allowed));
+            return new DialedService(
+                    identity,
+                    service,
+                    options,
+                    part.flatMap(AllowedAddresses::intercept),
+                    part.flatMap(AllowedAddresses::blocked));
         } catch (IllegalArgumentException e) {
             return new DialedService(
                     identity, service, options, Optional.empty(), Optional.of(String.valueOf(e.getMessage())));

@@ -1,8 +1,8 @@
 package io.zitipekko.actors.tunneler.health;
 
+import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.transport.dial.DialException;
-import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
@@ -42,6 +42,7 @@ public final class ServerProbes {
     private static final int LARGEST_ANSWER = 256 << 10;
 
     private final ClassicActorSystemProvider system;
+    private final AllowedTargets targets;
     private final Executor blocking;
     private final Supplier<X509TrustManager> trust;
     /** Null before the first check, because many tunnelers have none, and after a failure of TLS. */
@@ -52,8 +53,13 @@ public final class ServerProbes {
      * @param trust decides which HTTPS servers prove their names. It is asked again after a failure, because the missing
      *     authority may have been added
      */
-    public ServerProbes(ClassicActorSystemProvider system, Executor blocking, Supplier<X509TrustManager> trust) {
+    public ServerProbes(
+            ClassicActorSystemProvider system,
+            AllowedTargets targets,
+            Executor blocking,
+            Supplier<X509TrustManager> trust) {
         this.system = system;
+        this.targets = targets;
         this.blocking = blocking;
         this.trust = trust;
     }
@@ -65,8 +71,9 @@ public final class ServerProbes {
             X509TrustManager trusted = trust.get();
             known = new OkHttpClient.Builder()
                     .proxy(Proxy.NO_PROXY)
+                    // A redirect could lead to a target that the machine's limits do not allow.
+                    .followRedirects(targets.isOpen())
                     // A check must reach the server itself, even if this process intercepts its name or address.
-                    .dns(this::addresses)
                     .socketFactory(new ExemptSockets())
                     .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
                     .sslSocketFactory(SystemRoots.tls(trusted).getSocketFactory(), trusted)
@@ -80,9 +87,9 @@ public final class ServerProbes {
         return known;
     }
 
-    private List<InetAddress> addresses(String host) throws UnknownHostException {
+    private List<InetAddress> addresses(String host, int port) throws UnknownHostException {
         try {
-            return TcpDialer.get(system).addresses(host).toCompletableFuture().join();
+            return targets.dialer(port).addresses(host).toCompletableFuture().join();
         } catch (CompletionException e) {
             throw new UnknownHostException(Explanation.of(e));
         }
@@ -102,7 +109,7 @@ public final class ServerProbes {
         return Source.<ByteString>maybe()
                 .via(end.flow())
                 .viaMat(
-                        TcpDialer.get(system)
+                        targets.dialer(port.address().port())
                                 .dial(port.address().host(), port.address().port(), timeout),
                         Keep.right())
                 .via(end.flow())
@@ -122,10 +129,19 @@ public final class ServerProbes {
         try {
             RequestBody body =
                     wanted.method().equals("GET") ? null : RequestBody.create(wanted.body(), (MediaType) null);
-            Call call = http().newCall(new Request.Builder()
+            Request request = new Request.Builder()
                     .url(wanted.url())
                     .method(wanted.method(), body)
-                    .build());
+                    .build();
+            int port = request.url().port();
+            if (!targets.isOpen()) {
+                // OkHttp does not look up an IP address, so that would pass unchecked.
+                addresses(request.url().host(), port);
+            }
+            Call call = http().newBuilder()
+                    .dns(host -> addresses(host, port))
+                    .build()
+                    .newCall(request);
             call.timeout().timeout(Math.max(1, timeout.toMillis()), TimeUnit.MILLISECONDS);
             try (Response response = call.execute()) {
                 if (response.code() != wanted.expectedStatus()) {

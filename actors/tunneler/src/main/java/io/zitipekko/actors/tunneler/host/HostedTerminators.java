@@ -68,6 +68,24 @@ public final class HostedTerminators {
                 connected && problem.isEmpty() && hosted.failedCheck().isEmpty() && dials.confirm(service));
     }
 
+    /** Why this identity has no terminator for the service of this name, or lacks one of several. */
+    public Optional<String> unhosted(Overlay identity, String service) {
+        return unhosted.stream()
+                .filter(each ->
+                        each.identity().equals(identity) && each.service().equals(service))
+                .map(Unhosted::reason)
+                .findFirst();
+    }
+
+    /** The configs of this identity's terminators for the service with this id. */
+    public List<HostTerminator> configs(Overlay identity, String service) {
+        return all.entrySet().stream()
+                .filter(each -> each.getKey().identity().equals(identity)
+                        && each.getKey().service().equals(service))
+                .map(each -> each.getValue().now().config())
+                .toList();
+    }
+
     /** The configs of all terminators. A front end that intercepts must leave their servers alone. */
     public List<HostTerminator> configs() {
         return all.values().stream().map(hosted -> hosted.now().config()).toList();

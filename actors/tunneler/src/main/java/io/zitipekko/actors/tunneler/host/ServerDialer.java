@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.host;
 
+import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.circuit.OpenCircuits;
 import io.zitipekko.actors.tunneler.config.AppData;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
@@ -35,6 +36,7 @@ public final class ServerDialer {
 
     private final ClassicActorSystemProvider system;
     private final HostSettings settings;
+    private final AllowedTargets targets;
     private final OpenCircuits circuits;
     private final Counts counts;
     private final Upstreams upstreams;
@@ -43,9 +45,14 @@ public final class ServerDialer {
             TransportAddress address, Flow<ByteString, ByteString, CompletionStage<TcpConnection>> flow) {}
 
     public ServerDialer(
-            ClassicActorSystemProvider system, HostSettings settings, OpenCircuits circuits, Counts counts) {
+            ClassicActorSystemProvider system,
+            HostSettings settings,
+            AllowedTargets targets,
+            OpenCircuits circuits,
+            Counts counts) {
         this.system = system;
         this.settings = settings;
+        this.targets = targets;
         this.circuits = circuits;
         this.counts = counts;
         NameServerSettings dns = settings.nameServer();
@@ -82,7 +89,7 @@ public final class ServerDialer {
         if (client.looksUpNames()) {
             return new Server(
                     RESOLVER,
-                    ResolverHost.flow(config.target()::allows, upstreams)
+                    ResolverHost.flow(name -> config.target().allows(name) && targets.allowsLookup(name), upstreams)
                             .mapMaterializedValue(
                                     any -> CompletableFuture.completedFuture(new TcpConnection(NOWHERE, NOWHERE))));
         }
@@ -91,6 +98,11 @@ public final class ServerDialer {
             throw new RouteException(
                     RouteErrorCode.GENERIC, server + " cannot be reached through a proxy (expected: tcp)");
         }
+        config.proxy()
+                .flatMap(any -> targets.blockedBehindProxy(server.host(), server.port()))
+                .ifPresent(reason -> {
+                    throw new RouteException(RouteErrorCode.GENERIC, reason);
+                });
         Duration left = dial.timeLeft();
         Duration limit = config.connectTimeout();
         Duration timeout = limit.isZero() || left.compareTo(limit) < 0 ? left : limit;
@@ -101,7 +113,8 @@ public final class ServerDialer {
         return new Server(
                 server,
                 config.proxy()
-                        .map(proxy -> proxy.to(system, server.host(), server.port(), timeout))
-                        .orElseGet(() -> settings.sockets().to(system, server, source, timeout)));
+                        .map(proxy -> proxy.to(targets.dialer(proxy.port()), server.host(), server.port(), timeout))
+                        .orElseGet(() ->
+                                settings.sockets().to(system, targets.dialer(server.port()), server, source, timeout)));
     }
 }

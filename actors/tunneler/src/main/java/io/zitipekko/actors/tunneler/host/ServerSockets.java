@@ -4,8 +4,10 @@ import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.dial.TcpConnection;
 import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.dial.UdpSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -17,15 +19,16 @@ import org.apache.pekko.util.ByteString;
 @FunctionalInterface
 public interface ServerSockets {
     /** Ordinary sockets. */
-    ServerSockets PLAIN = (system, server, source, timeout) -> {
-        TcpDialer dialer = TcpDialer.get(system);
+    ServerSockets PLAIN = (system, dialer, server, source, timeout) -> {
         if (server.type().equals("udp")) {
-            return Flow.completionStageFlow(dialer.addresses(server.host())
-                            .thenApply(addresses ->
-                                    UdpSocket.to(system.classicSystem(), addresses, server.port(), source)))
+            CompletionStage<List<InetAddress>> found = dialer.addresses(server.host());
+            return Flow.completionStageFlow(found.thenApply(
+                            addresses -> UdpSocket.to(system.classicSystem(), addresses, server.port(), source)))
                     .addAttributes(Attributes.none()
                             .and(Attributes.nestedMaterializationCancellationPolicyPropagateToNested()))
-                    .mapMaterializedValue(opened -> opened.thenCompose(connected -> connected));
+                    // The stream would tell only that it never started, and not why.
+                    .mapMaterializedValue(
+                            opened -> found.thenCompose(addresses -> opened).thenCompose(connected -> connected));
         }
         return source.map(own -> dialer.dialFrom(own, server.host(), server.port(), timeout))
                 .orElseGet(() -> dialer.dial(server.host(), server.port(), timeout));
@@ -34,11 +37,13 @@ public interface ServerSockets {
     /**
      * A flow that opens one connection per materialization.
      *
+     * @param dialer finds the addresses that may be used
      * @param server of the type tcp or udp
      * @param source our own address; empty for any
      */
     Flow<ByteString, ByteString, CompletionStage<TcpConnection>> to(
             ClassicActorSystemProvider system,
+            TcpDialer dialer,
             TransportAddress server,
             Optional<InetSocketAddress> source,
             Duration timeout);

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.host;
 
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
 import io.zitipekko.actors.tunneler.health.TerminatorHealth;
 import io.zitipekko.actors.tunneler.host.HostedTerminators.Hosted;
@@ -10,8 +11,11 @@ import io.zitipekko.actors.tunneler.overlay.Rank;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.actors.tunneler.overlay.Terminator;
 import io.zitipekko.actors.tunneler.status.ChangeLog;
+import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.retry.LogOnce;
+import java.net.InetAddress;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +32,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,12 +44,23 @@ import org.slf4j.LoggerFactory;
 public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(TunnelHosting.class);
 
+    private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(15);
+    /** Many lookups end at nearly the same time. */
+    private static final Duration AFTER_LOOKUP = Duration.ofMillis(20);
+
     /** The messages of this actor. */
     public sealed interface Command {}
 
     /** The identities or their services have changed. */
     public enum Compare implements Command {
         INSTANCE
+    }
+
+    private record Found(String name, List<InetAddress> addresses) implements Command {}
+
+    private enum Signal implements Command {
+        LOOK_UP_AGAIN,
+        ADDRESSES_CHANGED
     }
 
     /** @param round the checks that found this; the results of earlier ones no longer count */
@@ -61,6 +77,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     public record Parts(
             Supplier<List<ServedIdentity>> identities,
             HostSettings settings,
+            AllowList allowed,
             HostedTerminators table,
             ServerDialer servers,
             Function<HealthCheck, CompletionStage<Optional<String>>> probes,
@@ -68,15 +85,22 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
 
     private record Checks(Object round, ActorRef<TerminatorHealth.Command> actor) {}
 
+    private final TimerScheduler<Command> timers;
     private final Parts parts;
+    private final ServerNames names;
     private final Map<Place, Hosted> hosted;
     private final Map<Place, Checks> checks = new HashMap<>();
     private final LogOnce unusable = new LogOnce();
     private @Nullable List<ServedIdentity> compared;
     private WantedTerminators wanted = WantedTerminators.NONE;
 
-    private TunnelHosting(ActorContext<Command> context, Parts parts) {
+    private TunnelHosting(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context);
+        this.timers = timers;
+        this.names = new ServerNames(name -> context.pipeToSelf(
+                TcpDialer.get(context.getSystem()).addresses(name),
+                (addresses, failure) -> new Found(name, failure == null ? addresses : List.of())));
+        timers.startTimerWithFixedDelay(Signal.LOOK_UP_AGAIN, LOOK_UP_EVERY);
         this.parts = parts;
         this.hosted = parts.table().all;
         hosted.forEach((place, known) -> check(place, known.now()));
@@ -84,13 +108,18 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     }
 
     public static Behavior<Command> create(Parts parts) {
-        return Behaviors.setup(context -> new TunnelHosting(context, parts));
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new TunnelHosting(context, timers, parts)));
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessageEquals(Compare.INSTANCE, this::onCompare)
+                .onMessage(Found.class, this::onFound)
+                .onMessageEquals(Signal.LOOK_UP_AGAIN, this::onLookUpAgain)
+                .onMessageEquals(
+                        Signal.ADDRESSES_CHANGED,
+                        () -> compare(parts.identities().get()))
                 .onMessage(Ranked.class, this::onRanked)
                 .onMessage(Health.class, this::onHealth)
                 .onMessage(Checked.class, this::onChecked)
@@ -100,11 +129,25 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     @SuppressWarnings("ReferenceEquality") // To compare the lists would take as long as the work that it saves.
     private Behavior<Command> onCompare() {
         List<ServedIdentity> identities = parts.identities().get();
-        if (identities == compared) {
-            return this;
+        return identities == compared ? this : compare(identities);
+    }
+
+    private Behavior<Command> onFound(Found found) {
+        if (names.found(found.name(), found.addresses()) && !timers.isTimerActive(Signal.ADDRESSES_CHANGED)) {
+            timers.startSingleTimer(Signal.ADDRESSES_CHANGED, AFTER_LOOKUP);
         }
+        return this;
+    }
+
+    private Behavior<Command> onLookUpAgain() {
+        names.refresh();
+        return this;
+    }
+
+    private Behavior<Command> compare(List<ServedIdentity> identities) {
         compared = identities;
-        wanted = wanted.next(identities, parts.settings());
+        wanted = wanted.next(identities, parts.settings(), parts.allowed(), names);
+        names.forgetUnused();
         try (ChangeLog log = new ChangeLog(LOG)) {
             wanted.terminators().forEach((place, terminator) -> host(place, terminator, log));
             List.copyOf(hosted.keySet()).stream()

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.tunneler.host;
 
+import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.actors.tunneler.allow.AllowedHosting;
 import io.zitipekko.actors.tunneler.config.HostTerminator;
 import io.zitipekko.actors.tunneler.config.Template;
 import io.zitipekko.actors.tunneler.overlay.Binding;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,22 +34,30 @@ record WantedTerminators(
     /** @param binding with the rank before health checks */
     record Wanted(Binding binding, HostTerminator config) {}
 
-    /** @param subject the sentence that the reason explains */
+    /** @param subject the sentence that the reason explains; empty if it passes by itself */
     record Unhosted(Overlay identity, String service, String subject, String reason) {}
 
     /** Those after a change. Reads only the configs of services that have changed. */
-    WantedTerminators next(List<ServedIdentity> identities, HostSettings settings) {
+    WantedTerminators next(
+            List<ServedIdentity> identities, HostSettings settings, AllowList limits, ServerNames names) {
         WantedTerminators wanted = new WantedTerminators(new LinkedHashMap<>(), new ArrayList<>(), new HashMap<>());
         for (ServedIdentity identity : identities) {
-            identity.catalog().services().stream()
-                    .filter(Service::mayBind)
-                    .forEach(service -> wanted.add(identity, service, settings, configs.get(service)));
+            identity.catalog().services().stream().filter(Service::mayBind).forEach(service -> limits.noHost()
+                    .ifPresentOrElse(
+                            reason -> wanted.unhosted.add(
+                                    new Unhosted(identity.overlay(), service.name(), "is not hosted here", reason)),
+                            () -> wanted.add(identity, service, settings, configs.get(service), limits, names)));
         }
         return wanted;
     }
 
     private void add(
-            ServedIdentity identity, Service service, HostSettings settings, @Nullable List<HostTerminator> known) {
+            ServedIdentity identity,
+            Service service,
+            HostSettings settings,
+            @Nullable List<HostTerminator> known,
+            AllowList limits,
+            ServerNames names) {
         List<HostTerminator> read;
         try {
             read = known == null ? settings.terminators().apply(service) : known;
@@ -66,6 +77,16 @@ record WantedTerminators(
         Catalog catalog = identity.catalog();
         for (int i = 0; i < read.size(); i++) {
             HostTerminator config = read.get(i);
+            int guesses = names.guesses();
+            Optional<String> blocked = new AllowedHosting(limits, names::addresses).blocked(config);
+            if (blocked.isPresent()) {
+                unhosted.add(
+                        guesses == names.guesses()
+                                ? new Unhosted(identity.overlay(), service.name(), "is not hosted here", blocked.get())
+                                : new Unhosted(
+                                        identity.overlay(), service.name(), "", "its server is being looked up"));
+                continue;
+            }
             Rank rank = new Rank(
                     service.cost()
                             .orElse(config.cost().orElse(catalog.defaultRank().cost())),
@@ -90,7 +111,9 @@ record WantedTerminators(
     /** The reasons for services that are not hosted, by the sentence that they explain. */
     Map<String, String> unusable() {
         Map<String, String> reasons = new LinkedHashMap<>();
-        unhosted.forEach(each -> reasons.put("service " + each.service() + " " + each.subject(), each.reason()));
+        unhosted.stream()
+                .filter(each -> !each.subject().isEmpty())
+                .forEach(each -> reasons.put("service " + each.service() + " " + each.subject(), each.reason()));
         return reasons;
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.tunneler.port;
 
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.dial.Dials;
 import io.zitipekko.actors.tunneler.status.ChangeLog;
 import io.zitipekko.transport.logging.LogLine;
@@ -54,6 +55,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
 
     private final TimerScheduler<Command> timers;
     private final PortSettings settings;
+    private final AllowList allowed;
     private final Dials dials;
     private final PortStates states;
     private final LogOnce unusable = new LogOnce();
@@ -64,19 +66,21 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             PortSettings settings,
+            AllowList allowed,
             Dials dials,
             PortStates states) {
         super(context);
         this.timers = timers;
         this.settings = settings;
+        this.allowed = allowed;
         this.dials = dials;
         this.states = states;
         context.getSelf().tell(Compare.INSTANCE);
     }
 
-    public static Behavior<Command> create(PortSettings settings, Dials dials, PortStates states) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new ServicePorts(context, timers, settings, dials, states)));
+    public static Behavior<Command> create(PortSettings settings, AllowList allowed, Dials dials, PortStates states) {
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new ServicePorts(context, timers, settings, allowed, dials, states)));
     }
 
     @Override
@@ -93,7 +97,7 @@ public final class ServicePorts extends AbstractBehavior<ServicePorts.Command> {
     }
 
     private Behavior<Command> onCompare() {
-        WantedPorts wanted = WantedPorts.of(dials.table(), settings);
+        WantedPorts wanted = WantedPorts.of(dials.table(), settings, allowed);
         if (wanted.ports().size() > MAX_LOGGED
                 && wanted.ports().size() != states.wanted.ports().size()) {
             LOG.info(

@@ -3,6 +3,8 @@ package io.zitipekko.actors.tunneler.port;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.actors.tunneler.allow.AllowedAddresses;
 import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.dial.DialedService;
 import io.zitipekko.actors.tunneler.overlay.Protocol;
@@ -26,16 +28,19 @@ record WantedPorts(Set<ServicePort> ports, Map<String, String> problems, Map<Str
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    static WantedPorts of(DialTable table, PortSettings settings) {
+    static WantedPorts of(DialTable table, PortSettings settings, AllowList allowed) {
         WantedPorts wanted = new WantedPorts(new LinkedHashSet<>(), new HashMap<>(), new LinkedHashMap<>());
         table.services().stream().map(DialedService::name).distinct().forEach(name -> table.named(name)
-                .ifPresent(service -> wanted.addConfigured(service.service(), settings)));
+                .ifPresent(service -> wanted.addConfigured(service.service(), settings, allowed)));
         // Until an identity knows its services, every service would seem to be missing.
         boolean known = table.identities().stream()
                 .anyMatch(identity -> identity.catalog().problem().isEmpty());
         for (ServicePort port : settings.ports()) {
             Optional<DialedService> service = table.named(port.service());
-            if (service.isPresent() && !service.get().service().configs().containsKey(PortSettings.CONFIG)) {
+            if (service.isPresent()
+                    && (!service.get().service().configs().containsKey(PortSettings.CONFIG)
+                            || (!allowed.isOpen(AllowList.Kind.ROUTE)
+                                    && wanted.problems.containsKey(port.service())))) {
                 wanted.ports.add(port);
             } else if (service.isEmpty() && known) {
                 wanted.unusable.put(
@@ -46,20 +51,23 @@ record WantedPorts(Set<ServicePort> ports, Map<String, String> problems, Map<Str
         return wanted;
     }
 
-    private void addConfigured(Service service, PortSettings settings) {
+    private void addConfigured(Service service, PortSettings settings, AllowList allowed) {
         String config = service.configs().get(PortSettings.CONFIG);
         if (config == null) {
             return;
         }
         try {
             JsonNode json = JSON.readTree(config);
-            String binding = json.path("binding").asText("");
+            String binding = settings.bindingFor(json.path("binding").asText(""));
+            AllowedAddresses.blockedPort(binding, allowed).ifPresent(reason -> {
+                throw new IllegalArgumentException(reason);
+            });
             for (JsonNode protocol : json.path("protocols")) {
                 ports.add(new ServicePort(
                         service.name(),
                         new TransportAddress(
                                 Protocol.of(protocol.asText()).text(),
-                                settings.bindingFor(binding),
+                                binding,
                                 json.path("port").asInt())));
             }
         } catch (JsonProcessingException | IllegalArgumentException e) {

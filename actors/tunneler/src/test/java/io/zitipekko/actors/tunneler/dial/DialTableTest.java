@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.dial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.config.PortRange;
 import io.zitipekko.actors.tunneler.overlay.Catalog;
 import io.zitipekko.actors.tunneler.overlay.Client;
@@ -63,7 +64,8 @@ final class DialTableTest {
 
     private static DialTable table(Service... services) {
         Catalog catalog = new Catalog("alice", "", Rank.DEFAULT, List.of(services), Optional.empty());
-        return DialTable.EMPTY.next(List.of(new ServedIdentity("alice", Overlay.unavailable("a test"), catalog)), true);
+        return DialTable.EMPTY.next(
+                List.of(new ServedIdentity("alice", Overlay.unavailable("a test"), catalog)), true, AllowList.OPEN);
     }
 
     private static String find(DialTable table, String protocol, String host, int port, String source) {

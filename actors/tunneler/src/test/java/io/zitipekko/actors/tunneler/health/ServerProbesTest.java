@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.actors.tunneler.allow.AllowedTargets;
 import io.zitipekko.actors.tunneler.config.HealthCheck;
+import io.zitipekko.transport.dial.TcpDialer;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
@@ -39,7 +42,10 @@ final class ServerProbesTest {
     private final CertificateAuthority company = authority("company");
     private final AtomicReference<CertificateAuthority> trusted = new AtomicReference<>(company);
     private final ServerProbes probes = new ServerProbes(
-            system, Runnable::run, () -> SystemRoots.under(List.of(trusted.get().certificate())));
+            system,
+            new AllowedTargets(AllowList.OPEN, TcpDialer.get(system)),
+            Runnable::run,
+            () -> SystemRoots.under(List.of(trusted.get().certificate())));
     private HttpsServer server;
 
     private static CertificateAuthority authority(String name) {

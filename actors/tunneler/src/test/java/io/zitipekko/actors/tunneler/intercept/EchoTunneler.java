@@ -51,7 +51,7 @@ public final class EchoTunneler {
                 system,
                 settings.applyTo(EngineSettings.BARE, "this test")
                         .withHosting(HostSettings.BY_CONFIGS.withSockets(
-                                (any, to, source, timeout) -> Flow.of(ByteString.class)
+                                (any, dialer, to, source, timeout) -> Flow.of(ByteString.class)
                                         .takeWhile(bytes -> !bytes.utf8String().startsWith("bye"))
                                         .mapMaterializedValue(none -> CompletableFuture.completedFuture(
                                                 new TcpConnection(ANYWHERE, ANYWHERE))))));

@@ -1,0 +1,112 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
+import io.zitipekko.actors.controller.identity.LiveIdentities;
+import io.zitipekko.actors.controller.status.RouterStatus;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.transport.control.LimitQuestion;
+import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.refusal.PlainText;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/**
+ * Asks tunnelers whether the limits of their machines block a service. Controllers store no limits: they are the owner's,
+ * and only the running tunneler knows them. One that does not respond proves nothing.
+ */
+record LimitSteps(
+        ModelView view, FabricDirectory fabric, LiveIdentities identities, Question question, Service service) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int MOST_ROUTERS = 16;
+
+    /** The step for a host whose limits block the service. The identity itself learns only the option. */
+    static Optional<Step> ofHost(Step.Kind kind, String host, String reason) {
+        return LimitQuestion.option(reason).map(option -> kind.failed(host + " refuses: " + reason)
+                .own("the limits of the host's machine block it: its owner must add " + option)
+                .fix(advice("the host's", option)));
+    }
+
+    private static String advice(String whose, String option) {
+        return "Only the owner of " + whose + " machine can allow it, by restarting its tunneler or router with "
+                + option + ".";
+    }
+
+    /** Replaces a last step that has found no host, or could not try its server, if the host's limits are the cause. */
+    CompletionStage<Void> correct(List<Step> steps, PolicySteps policies, Optional<TerminatorSelection.Chosen> chosen) {
+        Step last = steps.get(steps.size() - 1);
+        Optional<Identity> suspect = Optional.empty();
+        if (last.kind() == Step.Kind.HOST && last.result() == Step.Result.FAILED) {
+            suspect = policies.missingHost();
+        } else if (last.kind() == Step.Kind.TARGET && last.result() == Step.Result.UNKNOWN) {
+            suspect = chosen.map(way -> way.terminator().hostId()).flatMap(id -> view.get(Identities.TYPE, id));
+        }
+        return suspect.map(host -> ask(host, true, appData())
+                        .thenAccept(reason -> ofHost(last.kind(), "host " + Names.quoted(host.name()), reason)
+                                .ifPresent(blocked -> steps.set(steps.size() - 1, blocked))))
+                .orElse(CompletableFuture.completedStage(null));
+    }
+
+    /** The identity itself learns this from its own tunneler. */
+    CompletionStage<Optional<Step>> client() {
+        if (question.ownSession().isPresent()) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return ask(question.identity(), false, question.address().isPresent() ? appData() : "")
+                .thenApply(reason -> LimitQuestion.option(reason).map(option -> Step.Kind.ADDRESS
+                        .failed(Names.quoted(question.identity().name()) + " does not intercept it: " + reason)
+                        .fix(advice("that", option))));
+    }
+
+    private String appData() {
+        return DialTarget.of(view, question.identity(), service, Optional.empty(), question.address())
+                .peerData()
+                .string(EdgeHeader.APP_DATA)
+                .orElse("");
+    }
+
+    private CompletionStage<String> ask(Identity identity, boolean hosts, String appData) {
+        String name =
+                new LimitQuestion(identity.id().value(), hosts, service.id().value(), appData).name();
+        return routers(identity).thenCompose(routers -> {
+            CompletionStage<String> first = CompletableFuture.completedStage("");
+            for (RouterId router : routers.stream()
+                    .filter(id -> fabric.router(id).filter(RouterStatus::isOurs).isPresent())
+                    .limit(MOST_ROUTERS)
+                    .toList()) {
+                first = first.thenCombine(
+                        fabric.inspect(router, List.of(name), TIMEOUT)
+                                .handle((answer, failure) ->
+                                        failure == null ? answer.values().getOrDefault(name, "") : ""),
+                        (earlier, next) -> earlier.isEmpty() ? next : earlier);
+            }
+            return first.thenApply(reason ->
+                    PlainText.of(reason.substring(0, Math.min(reason.length(), LimitQuestion.LONGEST_REASON))));
+        });
+    }
+
+    private CompletionStage<Collection<RouterId>> routers(Identity identity) {
+        if (PolicySteps.isRouter(identity)) {
+            return CompletableFuture.completedStage(
+                    List.of(new RouterId(identity.id().value())));
+        }
+        // Some of OpenZiti's SDKs would let the question time out.
+        if (!"ziti-pekko-sdk".equals(identity.sdkInfo().get("type"))) {
+            return CompletableFuture.completedStage(List.of());
+        }
+        // Routers report connections some seconds late.
+        return identities.status(identity.id()).thenApply(status -> Stream.concat(
+                        status.routers().stream(), view.policies().routers(identity.id()).stream())
+                .distinct()
+                .toList());
+    }
+}

@@ -1,0 +1,73 @@
+package io.zitipekko.actors.tunneler;
+
+import io.zitipekko.actors.tunneler.allow.AllowedTargets;
+import io.zitipekko.actors.tunneler.config.AppData;
+import io.zitipekko.actors.tunneler.config.HostTerminator;
+import io.zitipekko.actors.tunneler.dial.DialedService;
+import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
+import io.zitipekko.transport.address.AddressPattern;
+import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.control.LimitQuestion;
+import io.zitipekko.transport.control.RouteException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.util.ByteString;
+
+/** Tells a controller's {@code explain} why a service does not work on this machine. Connects to no server. */
+record LimitAnswers(EngineState state, AllowedTargets targets) {
+    private static final CompletionStage<Optional<String>> NOTHING = CompletableFuture.completedStage(Optional.empty());
+
+    CompletionStage<Optional<String>> to(String key, LimitQuestion question) {
+        try {
+            return state.identities().stream()
+                    .filter(identity -> identity.key().equals(key))
+                    .findAny()
+                    .map(identity -> question.hosts() ? ofHost(identity, question) : ofClient(key, question))
+                    .orElse(NOTHING);
+        } catch (RouteException refusedAnyway) {
+            // The config itself does not serve such a dial, which is no matter of the limits.
+            return NOTHING;
+        }
+    }
+
+    private CompletionStage<Optional<String>> ofHost(ServedIdentity identity, LimitQuestion question) {
+        List<HostTerminator> bound = state.terminators.configs(identity.overlay(), question.service());
+        if (bound.isEmpty()) {
+            return CompletableFuture.completedStage(identity.catalog().services().stream()
+                    .filter(service -> service.id().equals(question.service()))
+                    .findAny()
+                    .flatMap(service -> state.terminators.unhosted(identity.overlay(), service.name())));
+        }
+        if (bound.size() > 1) {
+            // The question does not say which of them gets the dial.
+            return NOTHING;
+        }
+        HostTerminator config = bound.get(0);
+        TransportAddress server = config.target().server(config.client(ByteString.fromString(question.appData())));
+        return config.proxy().isPresent()
+                ? CompletableFuture.completedStage(targets.blockedBehindProxy(server.host(), server.port()))
+                : targets.blocked(server.host(), server.port());
+    }
+
+    private CompletionStage<Optional<String>> ofClient(String key, LimitQuestion question) {
+        AppData dial = AppData.read(Optional.of(question.appData().getBytes(StandardCharsets.UTF_8)));
+        Optional<String> address = dial.host();
+        return CompletableFuture.completedStage(state.dials.table().services().stream()
+                .filter(service -> service.identity().key().equals(key)
+                        && service.service().id().equals(question.service()))
+                .filter(service ->
+                        address.filter(host -> intercepts(service, host)).isEmpty())
+                .findAny()
+                .flatMap(service -> service.problem()
+                        .or(() -> Optional.ofNullable(state.ports.problems().get(service.name())))));
+    }
+
+    private static boolean intercepts(DialedService service, String host) {
+        return service.intercept().stream()
+                .flatMap(intercept -> intercept.addresses().stream())
+                .anyMatch(address -> new AddressPattern(address).precision(host).isPresent());
+    }
+}

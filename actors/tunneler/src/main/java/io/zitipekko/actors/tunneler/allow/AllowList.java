@@ -1,0 +1,215 @@
+package io.zitipekko.actors.tunneler.allow;
+
+import io.zitipekko.transport.address.AddressRange;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the network may do with a machine, as its owner has set it. A kind without an option is open.
+ *
+ * @param strict allows loopback, the names below {@code ziti} and no route, besides what the options add
+ * @param given no rules for {@code none}
+ */
+public record AllowList(boolean strict, Map<Kind, List<AllowRule>> given) {
+    public static final AllowList OPEN = new AllowList(false, Map.of());
+    public static final AllowList STRICT = new AllowList(true, Map.of());
+    public static final String NONE = "none";
+
+    private static final String STRICT_OPTION = "--strict";
+    private static final String NO_HOST = "--no-host";
+    /** The domain of {@code expose}. It is fixed, because a controller that could name it would name {@code com}. */
+    private static final AllowRule OWN_NAMES = new AllowRule("*.ziti", List.of(), AllowRule.ALL_PORTS);
+
+    /** What an option limits. */
+    public enum Kind {
+        /** The servers that the machine connects to. */
+        TARGET("an address, a network, a name or a wildcard, with ports or without, as in 10.0.0.0/8:80-89"),
+        /** The names that it intercepts. */
+        NAME("a name, or a wildcard such as *.example.com"),
+        /** The addresses that it intercepts, listens at, or uses as a client's source address. */
+        ROUTE("an IP address, or a network such as 10.0.0.0/8");
+
+        private final String expected;
+
+        Kind(String expected) {
+            this.expected = expected;
+        }
+
+        public String option() {
+            return "--allow-" + name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Its key in a config file, and its word in a status. */
+        public String plural() {
+            return name().toLowerCase(Locale.ROOT) + "s";
+        }
+
+        private AllowRule parse(String text) {
+            return AllowRule.tryParse(text)
+                    .filter(rule -> this == TARGET
+                            || (rule.ports().equals(AllowRule.ALL_PORTS)
+                                    && (this == NAME
+                                            ? rule.isName()
+                                            : !rule.ranges().isEmpty())))
+                    .or(() ->
+                            Optional.of(AllowRule.ANY).filter(any -> any.host().equalsIgnoreCase(text)))
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "'" + text + "' (expected: " + expected + "; or any, or none)"));
+        }
+
+        /** The sentence for something that the limits block. Controllers look for the option in it. */
+        String needed(String what, String value) {
+            return what + " is outside the machine's limits: it needs " + option() + " " + value;
+        }
+    }
+
+    public AllowList {
+        given = Map.copyOf(given);
+    }
+
+    /**
+     * The same, with these values for one kind.
+     *
+     * @param values each may be a list with commas
+     * @throws IllegalArgumentException for an invalid or empty value, which must not leave the machine open
+     */
+    public AllowList with(Kind kind, List<String> values) {
+        List<String> words = values.stream()
+                .flatMap(value -> Stream.of(value.split(",", -1)))
+                .map(String::strip)
+                .toList();
+        List<AllowRule> rules = words.stream().allMatch(NONE::equalsIgnoreCase)
+                ? List.of()
+                : words.stream().map(kind::parse).distinct().toList();
+        if (rules.stream().anyMatch(rule -> rule.toString().equals(NONE))
+                || (rules.size() > 1 && rules.contains(AllowRule.ANY))) {
+            throw new IllegalArgumentException(words + " (expected: any or none alone)");
+        }
+        return new AllowList(false, Map.of(kind, rules)).over(this);
+    }
+
+    /** These options, and the other list's for the kinds that have none here. */
+    public AllowList over(AllowList other) {
+        Map<Kind, List<AllowRule>> both = new EnumMap<>(Kind.class);
+        both.putAll(other.given);
+        both.putAll(given);
+        return new AllowList(strict || other.strict, both);
+    }
+
+    /** Like {@link #over}, but {@code --strict} takes back what earlier runs have allowed. */
+    public AllowList after(AllowList earlier) {
+        Map<Kind, List<AllowRule>> kept = new EnumMap<>(Kind.class);
+        kept.putAll(earlier.given);
+        kept.values().removeIf(rules -> strict && !rules.isEmpty());
+        return over(new AllowList(earlier.strict, kept));
+    }
+
+    /** Empty if the kind is open. */
+    Optional<List<AllowRule>> rules(Kind kind) {
+        List<AllowRule> own = given.get(kind);
+        if (own != null && own.contains(AllowRule.ANY)) {
+            return Optional.empty();
+        }
+        if (!strict || (own != null && own.isEmpty())) {
+            return Optional.ofNullable(own);
+        }
+        List<AllowRule> all = new ArrayList<>(own == null ? List.of() : own);
+        // An owner who names a port on loopback does not mean all of them.
+        if (kind == Kind.TARGET && all.stream().noneMatch(AllowRule::isLoopback)) {
+            all.add(0, AllowRule.LOOPBACK);
+        } else if (kind == Kind.NAME && !all.contains(OWN_NAMES)) {
+            all.add(0, OWN_NAMES);
+        }
+        return Optional.of(all);
+    }
+
+    public boolean isOpen() {
+        return Stream.of(Kind.values()).allMatch(this::isOpen);
+    }
+
+    public boolean isOpen(Kind kind) {
+        return rules(kind).isEmpty();
+    }
+
+    /** Why the machine hosts nothing at all. */
+    public Optional<String> noHost() {
+        return rules(Kind.TARGET)
+                .filter(List::isEmpty)
+                .map(none -> "the machine's limits let it host nothing: it needs " + Kind.TARGET.option()
+                        + " in place of " + NO_HOST);
+    }
+
+    /** Whether an option names these addresses as a route. */
+    boolean namesRoute(AddressRange range) {
+        return rules(Kind.ROUTE).orElse(List.of()).stream().anyMatch(rule -> rule.contains(range));
+    }
+
+    /** The options that give this list, each with its value after an equals sign. */
+    public List<String> options() {
+        List<String> options = new ArrayList<>(strict ? List.of(STRICT_OPTION) : List.of());
+        for (Kind kind : Kind.values()) {
+            Optional.ofNullable(given.get(kind)).ifPresent(rules -> options.add(option(kind, rules)));
+        }
+        return options;
+    }
+
+    /** The same limits without {@code --strict}, which only {@code up} has. */
+    public AllowList spelledOut() {
+        Map<Kind, List<AllowRule>> all = new EnumMap<>(Kind.class);
+        Stream.of(Kind.values()).forEach(kind -> rules(kind).ifPresent(rules -> all.put(kind, rules)));
+        return new AllowList(false, all);
+    }
+
+    private static String option(Kind kind, List<AllowRule> rules) {
+        return kind == Kind.TARGET && rules.isEmpty() ? NO_HOST : kind.option() + "=" + text(rules, ",");
+    }
+
+    private static String text(List<AllowRule> rules, String separator) {
+        return rules.isEmpty() ? NONE : rules.stream().map(AllowRule::toString).collect(Collectors.joining(separator));
+    }
+
+    /**
+     * Reads {@link #options}, one in each line. Skips empty lines and comments.
+     *
+     * @throws IllegalArgumentException for any other line
+     */
+    public static AllowList parse(String text) {
+        boolean strict = false;
+        Map<Kind, List<String>> values = new EnumMap<>(Kind.class);
+        for (String line : text.lines().map(String::strip).toList()) {
+            strict |= line.equals(STRICT_OPTION);
+            if (line.isEmpty() || line.startsWith("#") || line.equals(STRICT_OPTION)) {
+                continue;
+            }
+            String[] words = (line.equals(NO_HOST) ? Kind.TARGET.option() + "=" + NONE : line).split("[=\\s]", 2);
+            Kind kind = Stream.of(Kind.values())
+                    .filter(known -> words.length == 2 && known.option().equals(words[0]))
+                    .findAny()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "'" + line + "' (expected: one option of 'up', such as --allow-target=10.0.0.0/8)"));
+            values.computeIfAbsent(kind, first -> new ArrayList<>()).add(words[1]);
+        }
+        AllowList list = strict ? STRICT : OPEN;
+        for (Map.Entry<Kind, List<String>> each : values.entrySet()) {
+            list = list.with(each.getKey(), each.getValue());
+        }
+        return list;
+    }
+
+    /** For its owner. */
+    @Override
+    public String toString() {
+        return isOpen()
+                ? "open, so the network may use any target, name and route"
+                : Stream.of(Kind.values())
+                        .map(kind -> kind.plural() + " "
+                                + rules(kind).map(rules -> text(rules, ", ")).orElse("open"))
+                        .collect(Collectors.joining("; "));
+    }
+}

@@ -1,0 +1,121 @@
+package io.zitipekko.actors.tunneler.allow;
+
+import io.zitipekko.actors.tunneler.allow.AllowList.Kind;
+import io.zitipekko.actors.tunneler.config.PortRange;
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.address.IpLiteral;
+import io.zitipekko.transport.dial.TcpDialer;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Guards each connection that the network makes a machine open. The addresses that it has checked are the ones that get
+ * dialed, so a name cannot lead elsewhere afterwards. Thread-safe.
+ */
+public final class AllowedTargets {
+    private final AllowList limits;
+    private final TcpDialer unlimited;
+    private final Optional<List<AllowRule>> rules;
+
+    public AllowedTargets(AllowList limits, TcpDialer unlimited) {
+        this.limits = limits;
+        this.unlimited = unlimited;
+        this.rules = limits.rules(Kind.TARGET);
+    }
+
+    public boolean isOpen() {
+        return rules.isEmpty();
+    }
+
+    /** A dialer for this port that finds only allowed addresses, and otherwise fails with the missing option. */
+    public TcpDialer dialer(int port) {
+        return isOpen() ? unlimited : unlimited.withLookup(host -> addresses(host, port));
+    }
+
+    /** Why this server would not be dialed now. Never fails. */
+    public CompletionStage<Optional<String>> blocked(String host, int port) {
+        return isOpen()
+                ? CompletableFuture.completedStage(Optional.empty())
+                : addresses(host, port).handle((found, failure) -> Optional.ofNullable(failure)
+                        .map(Throwable::getCause)
+                        .filter(TcpDialer.Forbidden.class::isInstance)
+                        .map(Throwable::getMessage));
+    }
+
+    /** Why a proxy may not be asked for this server. The proxy looks up its name, so the name itself must be allowed. */
+    public Optional<String> blockedBehindProxy(String host, int port) {
+        Optional<AllowRule> server = server(host, port);
+        return isOpen() || server.filter(this::isNamed).isPresent()
+                ? Optional.empty()
+                : Optional.of(reason("the server", server));
+    }
+
+    /** Whether clients may learn the records of this normalized name. */
+    public boolean allowsLookup(String name) {
+        return isOpen() || rules.get().stream().anyMatch(rule -> rule.covers(name));
+    }
+
+    private CompletionStage<List<InetAddress>> addresses(String host, int port) {
+        Optional<AllowRule> wanted = server(host, port);
+        if (wanted.filter(server -> server.ranges().isEmpty() && isNamed(server))
+                .isPresent()) {
+            return unlimited.addresses(wanted.get().host());
+        }
+        List<AllowRule> networks = wanted.stream()
+                .flatMap(server -> rules.orElseThrow().stream().filter(server::sharesPortWith))
+                .filter(rule -> !rule.ranges().isEmpty())
+                .toList();
+        CompletionStage<List<InetAddress>> found =
+                networks.isEmpty() ? CompletableFuture.completedStage(List.of()) : unlimited.addresses(host);
+        // A name without an address gets the same refusal, so that clients cannot explore this machine's DNS.
+        return found.exceptionally(unknown -> List.of()).thenApply(all -> {
+            List<InetAddress> allowed = all.stream()
+                    .filter(address -> networks.stream().anyMatch(rule -> rule.contains(range(address))))
+                    .toList();
+            if (allowed.isEmpty()) {
+                throw new CompletionException(new TcpDialer.Forbidden(reason("the server", wanted)));
+            }
+            return allowed;
+        });
+    }
+
+    /** Whether a rule has this server without a lookup. */
+    private boolean isNamed(AllowRule server) {
+        return rules.orElseThrow().stream()
+                .filter(server::sharesPortWith)
+                .anyMatch(rule -> server.ranges().isEmpty()
+                        ? rule.covers(server.host())
+                        : server.ranges().stream().anyMatch(rule::contains));
+    }
+
+    private static Optional<AllowRule> server(String host, int port) {
+        return AllowRule.of(withoutZone(host), new PortRange(port, port))
+                .filter(server -> !server.isWildcard() && !host.contains("/"));
+    }
+
+    static String withoutZone(String host) {
+        String address = host.split("%", 2)[0];
+        return address.contains(":") && IpLiteral.matches(address) ? address : host;
+    }
+
+    /** A name server may give an IPv4 address in its IPv6 form. */
+    static AddressRange range(InetAddress address) {
+        return AddressRange.of(IpLiteral.of(address.getAddress()));
+    }
+
+    private String reason(String what, Optional<AllowRule> server) {
+        return limits.noHost().orElseGet(() -> needed(what, server));
+    }
+
+    /** Repeats only a well-formed address, because the owner may paste it into a shell. */
+    static String needed(String what, Optional<AllowRule> server) {
+        return server.map(known -> Kind.TARGET.needed(
+                        known.ranges().isEmpty() && !known.isWildcard() ? what + " has no known address or" : what,
+                        known.quoted()))
+                .orElse(what + " has a malformed address, which no " + Kind.TARGET.option() + " can cover");
+    }
+}

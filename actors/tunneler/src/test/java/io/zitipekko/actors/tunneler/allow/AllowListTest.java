@@ -1,0 +1,162 @@
+package io.zitipekko.actors.tunneler.allow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.zitipekko.actors.tunneler.config.HostConfigs;
+import io.zitipekko.actors.tunneler.config.Intercept;
+import io.zitipekko.transport.address.IpLiteral;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The rules alone, without a socket. */
+final class AllowListTest {
+    static AllowList limits(String options) {
+        return AllowList.parse(options.replace(" --", "\n--"));
+    }
+
+    private static void assertNeeds(Optional<String> reason, String option) {
+        if (option.equals("-")) {
+            assertThat(reason).isEmpty();
+        } else {
+            assertThat(reason).get().asString().endsWith(option);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            ''                                        | open, so the network may use any target, name and route
+            --strict                                  | targets localhost; names *.ziti; routes none
+            --no-host                                 | targets none; names open; routes open
+            --strict --no-host --allow-name=ANY       | targets none; names open; routes none
+            --strict --allow-target=192.0.2.9/24:80   | targets localhost, 192.0.2.0/24:80; names *.ziti; routes none
+            --strict --allow-target=127.0.0.1:5432    | targets 127.0.0.1:5432; names *.ziti; routes none
+            --allow-target=[2001:db8::/32]:1-9,[::1]  | targets [2001:db8::/32]:1-9, ::1; names open; routes open
+            --allow-name DB.Test. --allow-name=*.b    | targets open; names db.test, *.b; routes open
+            """)
+    void optionsAreShownAndReadAgain(String options, String shown) {
+        AllowList limits = limits(options);
+
+        assertThat(limits).hasToString(shown);
+        assertThat(AllowList.parse(String.join("\r\n", limits.options()))).isEqualTo(limits);
+        assertThat(limits.spelledOut()).hasToString(shown);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--allow-target=",
+                "--allow-target=a,",
+                "--allow-target=*",
+                "--allow-target=127.1",
+                "--allow-target=a:65536",
+                "--allow-target=a:9-1",
+                "--allow-target=tcp:a:1",
+                "--allow-target=192.0.2.0/33",
+                "--allow-target=a,any",
+                "--allow-target=a --no-host",
+                "--allow-name=192.0.2.1",
+                "--allow-name=a:80",
+                "--allow-route=a.test",
+                "--allow-routes=192.0.2.1",
+                "--allow-name"
+            })
+    void aSlipIsAnErrorAndOpensNothing(String options) {
+        assertThatThrownBy(() -> limits(options))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("(expected: ");
+    }
+
+    @Test
+    void aLaterRunReplacesOnlyItsOwnKindsAndStrictNeverWidens() {
+        AllowList earlier = limits("--strict --allow-target=a.test --allow-route=192.0.2.0/24");
+
+        assertThat(AllowList.OPEN.after(earlier)).isEqualTo(earlier);
+        assertThat(limits("--allow-target=b.test").after(earlier))
+                .hasToString("targets localhost, b.test; names *.ziti; routes 192.0.2.0/24");
+        assertThat(AllowList.STRICT.after(earlier)).isEqualTo(AllowList.STRICT);
+        assertThat(AllowList.STRICT.after(limits("--no-host")).noHost()).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+            --strict                      | db.ziti *.a.ziti *.ziti | db.ziti *.a.ziti *.ziti | -
+            --strict                      | *.com db.ziti           | db.ziti     | --allow-name '*.com'
+            --strict                      | notziti ziti ziti.test  | ""          | --allow-name notziti
+            --strict                      | 0.0.0.0/0               | ""          | --allow-route 0.0.0.0/0
+            --allow-name=a.test           | A.test. b.a.test ::/0   | a.test ::/0 | --allow-name b.a.test
+            --allow-name=*.a.test         | *.test                  | ""          | --allow-name '*.test'
+            --allow-route=192.0.2.0/25    | 192.0.2.0/24 192.0.2.7  | 192.0.2.7   | --allow-route 192.0.2.0/24
+            --allow-route=0.0.0.0/0       | ::/0 a.test             | a.test      | --allow-route ::/0
+            --no-host                     | *.com ::/0              | *.com ::/0  | -
+            """)
+    void onlyAllowedAddressesAreIntercepted(String options, String addresses, String left, String option) {
+        String config = "{'protocols':['tcp'],'portRanges':[{'low':1,'high':1}],'addresses':['%s']}"
+                .formatted(addresses.replace(" ", "','"));
+        Intercept all = Intercept.read(Map.of("intercept.v1", config.replace('\'', '"')))
+                .orElseThrow();
+
+        AllowedAddresses allowed = AllowedAddresses.of(all, limits(options));
+
+        assertThat(String.join(
+                        " ", allowed.intercept().map(Intercept::addresses).orElse(List.of())))
+                .isEqualTo(left);
+        assertNeeds(allowed.blocked(), option);
+    }
+
+    /** Each name has the address 192.0.2.5. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+            --strict | 'address':'127.0.0.1'          | -
+            --strict | 'address':'LocalHost'          | -
+            --strict | 'address':'[::1]'              | -
+            --strict | 'address':'192.0.2.5'          | --allow-target 192.0.2.5:80
+            --strict | 'address':'::ffff:192.0.2.5'   | --allow-target 192.0.2.5:80
+            --strict | 'address':'0.0.0.0'            | --allow-target 0.0.0.0:80
+            --strict | 'address':'fe80::1%eth0'       | --allow-target '[fe80::1]:80'
+            --strict | 'address':'nas.test'           | --allow-target nas.test:80
+            --strict | 'address':'a;reboot'           | no --allow-target can cover
+            --allow-target=192.0.2.0/24     | 'address':'nas.test' | -
+            --allow-target=*.test:80        | 'address':'nas.test' | -
+            --allow-target=192.0.2.0/24:443 | 'address':'nas.test' | --allow-target nas.test:80
+            --strict                 | 'forwardAddress':true,'allowedAddresses':['192.0.2.0/24'] | --allow-target 192.0.2.0/24:80
+            --strict                 | 'forwardAddress':true,'allowedAddresses':['*.test'] | --allow-target '*.test:80'
+            --strict                 | 'forwardAddress':true,'allowedAddresses':['*'] | --allow-target any
+            --allow-target=192.0.2.5 | 'forwardAddress':true,'allowedAddresses':['192.0.2.0/24'] | -
+            --allow-target=a.test    | 'forwardAddress':true,'allowedAddresses':['*.test'] | -
+            --strict | 'address':'::1','proxy':{'type':'http','address':'192.0.2.1:3128'} | --allow-target 192.0.2.1:3128
+            --allow-target=192.0.2.0/24 | 'address':'a.test','proxy':{'type':'http','address':'192.0.2.1:1'} | a.test:80
+            --strict | 'address':'::1','portChecks':[{'address':'a.test:22',CHECK}] | --allow-target a.test:22
+            --strict | 'address':'::1','httpChecks':[{'url':'https://localhost@a.test/',CHECK}] | --allow-target a.test:443
+            --allow-target=::1 | 'address':'::1','allowedSourceAddresses':['192.0.2.0/24'] | --allow-route 192.0.2.0/24
+            --allow-route=192.0.2.0/24 | 'address':'::1','allowedSourceAddresses':['192.0.2.7'] | -
+            --allow-route=192.0.2.0/24 | 'address':'::1','allowedSourceAddresses':['*.7'] | --allow-route 0.0.0.0/0
+            --allow-name=none | 'address':'a.test','allowedSourceAddresses':['192.0.2.7'] | -
+            """)
+    void aTerminatorNeedsAllThatItsConfigUses(String options, String fields, String option) {
+        String config = "{'port':80," + fields.replace("CHECK", "'interval':'1s','timeout':'1s'") + "}";
+        AllowedHosting hosting = new AllowedHosting(
+                limits(options), name -> IpLiteral.parse("192.0.2.5").stream().toList());
+
+        assertNeeds(
+                hosting.blocked(HostConfigs.read(Map.of("host.v1", config.replace('\'', '"')))
+                        .get(0)),
+                option);
+    }
+}

@@ -1,0 +1,50 @@
+package io.zitipekko.command.run;
+
+import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.actors.tunneler.allow.AllowList.Kind;
+import io.zitipekko.command.CommandFailure;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options by which a machine's owner limits what the network may do with it. */
+public final class LimitOptions {
+    @Option(
+            names = "--allow-target",
+            paramLabel = "HOST[:PORTS]",
+            description = "Host only servers at this address, network, name or wildcard, as in 10.0.0.0/8:80-89. May"
+                    + " be repeated (default: any).")
+    List<String> targets = List.of();
+
+    @Option(
+            names = "--allow-name",
+            paramLabel = "NAME",
+            description = "Intercept only this name or wildcard, or none. May be repeated (default: any).")
+    List<String> names = List.of();
+
+    @Option(
+            names = "--allow-route",
+            paramLabel = "CIDR",
+            description = "Intercept only addresses in this network, or none. Also covers proxy.v1 ports and source"
+                    + " addresses. May be repeated (default: any).")
+    List<String> routes = List.of();
+
+    @Option(names = "--no-host", description = "Host nothing, not even on loopback.")
+    boolean noHost;
+
+    /** @throws CommandFailure for an invalid value */
+    public AllowList given() {
+        if (noHost && !targets.isEmpty()) {
+            throw new CommandFailure("--no-host contradicts --allow-target: leave out one of them");
+        }
+        AllowList limits = with(AllowList.OPEN, Kind.TARGET, noHost ? List.of(AllowList.NONE) : targets);
+        return with(with(limits, Kind.NAME, names), Kind.ROUTE, routes);
+    }
+
+    private static AllowList with(AllowList limits, Kind kind, List<String> values) {
+        try {
+            return values.isEmpty() ? limits : limits.with(kind, values);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(kind.option() + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.zitipekko.command.tunnel;
+
+import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+
+/** The limits in the state directory of {@code up}, so that a later run without options keeps them. */
+public record StoredLimits(Path home) {
+    public static final String FILE = "limits";
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    /** @throws CommandFailure if the file is unusable, because the machine would otherwise be open */
+    public AllowList read() {
+        Path file = home.resolve(FILE);
+        try {
+            return Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
+                    ? AllowList.OPEN
+                    : AllowList.parse(SavedText.read(file, MAX_BYTES));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CommandFailure(
+                    "cannot use the limits in " + file + ": " + Explanation.of(e)
+                            + ". Correct the file, or delete it and give the options again",
+                    e);
+        }
+    }
+
+    /**
+     * Stores the options of this run, and returns the limits that now apply.
+     *
+     * @param notStrict whether to end an earlier {@code --strict}
+     */
+    public AllowList update(AllowList given, boolean notStrict) {
+        AllowList before = read();
+        AllowList now = given.after(notStrict ? new AllowList(false, before.given()) : before);
+        if (!now.equals(before)) {
+            PkiFolder.write(
+                    home.resolve(FILE),
+                    "# What the network may do with this machine. 'up' reads it at its start.\n"
+                            + String.join("\n", now.options()) + "\n",
+                    "rw-------");
+        }
+        return now;
+    }
+}

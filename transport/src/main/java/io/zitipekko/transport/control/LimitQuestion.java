@@ -1,0 +1,40 @@
+package io.zitipekko.transport.control;
+
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The name of an inspection: whether the limits of a tunneler's machine block a service. A router answers for its own
+ * tunneler, and passes the name on to the SDKs of any other identity. The value is the reason, or empty. Older releases
+ * and OpenZiti's programs give none.
+ *
+ * @param identity its id
+ * @param hosts whether the identity is the service's host, and not its client
+ * @param service its id
+ * @param appData that of the dial in question, as JSON; may be empty
+ */
+public record LimitQuestion(String identity, boolean hosts, String service, String appData) {
+    public static final String INSPECTION = "identity-limits:";
+    /** Of a value, in characters. */
+    public static final int LONGEST_REASON = 1_000;
+
+    private static final Pattern OPTION = Pattern.compile("--allow-(?:target|name|route)");
+
+    /** @param text the name without {@link #INSPECTION} */
+    public static Optional<LimitQuestion> parse(String text) {
+        String[] parts = text.split("\n", 4);
+        return parts.length == 4 && parts[1].matches("host|dial")
+                ? Optional.of(new LimitQuestion(parts[0], parts[1].equals("host"), parts[2], parts[3]))
+                : Optional.empty();
+    }
+
+    public String name() {
+        return INSPECTION + String.join("\n", identity, hosts ? "host" : "dial", service, appData);
+    }
+
+    /** The option that a reason names as missing. Empty for any other failure. */
+    public static Optional<String> option(String reason) {
+        return OPTION.matcher(reason).results().findFirst().map(MatchResult::group);
+    }
+}
