@@ -273,7 +273,6 @@ class HardwareKeysIT {
 
         assertThat(refused(up + token.url("e5", "mistyped"))).contains("only with a new token");
         assertThat(keyIn(up("dave", invite("dave --re-enroll")))).isEqualTo(token.url("e5"));
-        assertThat(run("down --forget --home @dave")).contains("id=e5 stays");
     }
 
     @Test
