@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.api.client.json.ApiSessionJson;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
@@ -88,6 +89,12 @@ final class AuthenticationRoutes {
                 info("sdkInfo", body.sdkInfo(), SDK_FIELDS),
                 request.peer().remote().getAddress().getHostAddress(),
                 forManagement);
+        if (!forManagement && List.of("password", "ext-jwt").contains(method) && StrictModes.isOn(context.view())) {
+            throw ApiErrors.invalidAuth()
+                    .because(
+                            "UNHANDLED",
+                            "this network is strict, and routers could use the token of a legacy login without a certificate: log in by OIDC, or at the management API");
+        }
         return switch (method) {
             case "cert" ->
                 context.sessions()

@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.RequestContext;
 import io.zitipekko.api.http.answer.ApiError;
@@ -46,5 +47,25 @@ public record ClientContext(ApiContext api, SessionServices sessions, FabricDire
                         .find(caller.apiSessionId())
                         .map(session -> session.usedAt(request.now()))
                         .orElseThrow(() -> ApiErrors.unauthorized(List.of(Challenge.INVALID_SESSION)));
+    }
+
+    /**
+     * Like {@link #session}, for the requests that lead a client to routers.
+     *
+     * @throws ApiError 403 if the network is strict, and the client would show routers a bearer token
+     */
+    AuthenticatedSession sessionForRouters(RequestContext request) {
+        AuthenticatedSession session = session(request);
+        if (StrictModes.isOn(view())
+                && session.access()
+                        .filter(token -> token.isBearer() && !token.keptFromRouters())
+                        .isPresent()) {
+            throw ApiError.of(
+                    "BEARER_TOKEN_REFUSED",
+                    403,
+                    "This network is strict, and routers could use the token of this login:"
+                            + " log in with a certificate, or use ziti-pekko 0.3.0 or later");
+        }
+        return session;
     }
 }

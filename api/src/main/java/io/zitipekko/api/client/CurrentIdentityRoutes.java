@@ -80,7 +80,7 @@ final class CurrentIdentityRoutes {
     }
 
     private ApiResponse routers(RequestContext request) {
-        Identity identity = context.session(request).identity();
+        Identity identity = context.sessionForRouters(request).identity();
         ModelView view = context.view();
         Collection<RouterId> ids = identity.admin()
                 ? view.all(EdgeRouters.TYPE).stream().map(EdgeRouter::id).toList()

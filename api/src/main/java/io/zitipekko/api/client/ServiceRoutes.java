@@ -170,7 +170,7 @@ final class ServiceRoutes {
     }
 
     private ApiResponse knownRouters(RequestContext request) {
-        AuthenticatedSession session = context.session(request);
+        AuthenticatedSession session = context.sessionForRouters(request);
         ModelView view = context.view();
         request.header("session-token").ifPresent(token -> checkToken(token, request.variable("id"), session));
         Service service = visible(request, session, view);

@@ -35,7 +35,7 @@ public final class SessionCallers implements CallerResolver {
             String token = credentials.ztSession().get();
             return sessions.arrivals()
                     .of(List.of(token), credentials.remote())
-                    .thenCompose(ready -> stored(token, credentials.bearers()));
+                    .thenCompose(ready -> stored(token, credentials));
         }
         return credentials.bearers().isEmpty()
                 ? CompletableFuture.completedFuture(new Nobody())
@@ -44,13 +44,13 @@ public final class SessionCallers implements CallerResolver {
                         .thenCompose(ready -> byAccessToken(credentials));
     }
 
-    private CompletionStage<Resolution> stored(String token, List<String> bearers) {
-        Optional<AuthenticatedSession> session = sessions.apiSessions().resolve(token);
+    private CompletionStage<Resolution> stored(String token, Credentials credentials) {
+        Optional<AuthenticatedSession> session = sessions.apiSessions().resolve(token, credentials.certificates());
         if (session.isEmpty()) {
             return CompletableFuture.completedFuture(new Refused(List.of(Challenge.INVALID_SESSION)));
         }
         sessions.apiSessions().touch(session.get().session().id());
-        return known(session.get(), bearers);
+        return known(session.get(), credentials.bearers());
     }
 
     private CompletionStage<Resolution> byAccessToken(Credentials credentials) {

@@ -59,7 +59,7 @@ final class SessionCertificateRoutes {
         }
         return context.sessions()
                 .certificates()
-                .issue(context.session(request), csr, wanted.refreshToken())
+                .issue(context.sessionForRouters(request), csr, wanted.refreshToken())
                 .thenApply(issued -> {
                     ObjectNode body =
                             Envelope.created(PATH, issued.certificate().id().value());

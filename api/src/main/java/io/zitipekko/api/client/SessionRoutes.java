@@ -58,7 +58,7 @@ final class SessionRoutes {
         if (!EntityId.isPossible(service)) {
             throw ClientContext.notFound("service", service);
         }
-        AuthenticatedSession session = context.session(request);
+        AuthenticatedSession session = context.sessionForRouters(request);
         return context.sessions()
                 .serviceSessions()
                 .open(session, new ServiceId(service), type)

@@ -48,7 +48,7 @@ final class LogoutRoutes {
         TokenRoutes.client(request, parameters, issuer);
         return context.services()
                 .ends()
-                .revoke(parameters.required("token"))
+                .revoke(parameters.required("token"), request.peer().certificates())
                 .thenApply(done -> new ApiResponse(200, "", new byte[0], Map.of()));
     }
 

@@ -114,7 +114,8 @@ final class TokenRoutes {
                 id,
                 issuer,
                 request.peer().certificates(),
-                request.peer().remote().getAddress().getHostAddress());
+                request.peer().remote().getAddress().getHostAddress(),
+                parameters.get("router_token").filter("true"::equals).isPresent());
     }
 
     private static ApiResponse answer(IssuedTokens tokens) {
@@ -152,6 +153,9 @@ final class TokenRoutes {
         out.put("scope", String.join(" ", tokens.scopes()));
         if (tokens.sessionCertPem() != null) {
             out.put("session_cert", tokens.sessionCertPem());
+        }
+        if (tokens.routerToken() != null) {
+            out.put("router_token", tokens.routerToken());
         }
         return Answers.secret(out);
     }

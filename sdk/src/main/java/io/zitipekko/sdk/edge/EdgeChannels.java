@@ -304,7 +304,7 @@ public final class EdgeChannels {
                 List.of(ChannelKind.EDGE.alpn()),
                 session.identityId(),
                 Headers.builder()
-                        .string(EdgeHeader.SESSION_TOKEN, session.token())
+                        .string(EdgeHeader.SESSION_TOKEN, session.routerToken())
                         .bool(EdgeHeader.WANTS_CONTROLLERS, true)
                         .build(),
                 new ChannelOptions(
@@ -380,7 +380,7 @@ public final class EdgeChannels {
     }
 
     private void update(EdgeChannel channel, ApiSession session) {
-        channel.use(session.token(), options.probeTimeout()).exceptionally(failure -> {
+        channel.use(session.routerToken(), options.probeTimeout()).exceptionally(failure -> {
             LOG.debug("{}", ZitiException.unwrapped(failure).getMessage());
             return null;
         });

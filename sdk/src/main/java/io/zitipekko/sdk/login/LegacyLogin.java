@@ -125,6 +125,7 @@ final class LegacyLogin {
         return new LoggedIn(
                 data.path("id").asText(""),
                 new SessionToken(token),
+                new SessionToken(token),
                 data.path("identityId").asText(data.path("identity").path("id").asText("")),
                 data.path("identity").path("name").asText(""),
                 Duration.ofSeconds(Math.max(1, data.path("expirationSeconds").asLong(DEFAULT_SECONDS))),

@@ -12,6 +12,7 @@ import java.util.Optional;
  * A successful log-in.
  *
  * @param sessionId id of the API session; not a secret
+ * @param routerToken what routers are shown: another token if they could use {@code token} at a controller
  * @param identityId id of the identity that logged in
  * @param identityName name of that identity
  * @param lifetime lifetime of the token. For a session that controllers store, this time starts again with each use
@@ -21,6 +22,7 @@ import java.util.Optional;
 public record LoggedIn(
         String sessionId,
         SessionToken token,
+        SessionToken routerToken,
         String identityId,
         String identityName,
         Duration lifetime,
@@ -41,7 +43,8 @@ public record LoggedIn(
     }
 
     public ApiSession session(Identity routerIdentity) {
-        return new ApiSession(sessionId, token.value(), identityId, identityName, lifetime, routerIdentity);
+        return new ApiSession(
+                sessionId, token.value(), identityId, identityName, lifetime, routerIdentity, routerToken.value());
     }
 
     /** The session with this token. Its identity stays. */
@@ -52,6 +55,7 @@ public record LoggedIn(
                 session.identityId(),
                 session.identityName(),
                 lifetime,
-                session.routerIdentity());
+                session.routerIdentity(),
+                routerToken.value());
     }
 }

@@ -219,6 +219,8 @@ final class OidcLogin {
     private static CompletionStage<LoggedIn> tokens(
             ControllerSite site, URI provider, Map<String, String> form, List<Map.Entry<String, String>> headers) {
         URI uri = URI.create(provider + "/oauth/token");
+        // OpenZiti's controllers and our older ones ignore it.
+        form.put("router_token", "true");
         return site.sendForm(uri, form, headers)
                 .thenApply(answer -> loggedIn(site.api(), provider, ApiAnswers.accepted("POST", uri, answer)));
     }
@@ -236,6 +238,7 @@ final class OidcLogin {
         return new LoggedIn(
                 session.get(),
                 new SessionToken(access),
+                new SessionToken(tokens.path("router_token").asText(access)),
                 identity.get(),
                 id.isEmpty() ? "" : readable(id, provider).text("name").orElse(""),
                 Duration.ofSeconds(Math.max(1, tokens.path("expires_in").asLong(600))),

@@ -415,7 +415,8 @@ public final class SessionRefresher {
                                         session.identityId(),
                                         session.identityName(),
                                         session.lifetime(),
-                                        own)))
+                                        own,
+                                        session.routerToken())))
                         .exceptionallyCompose(failure -> certificates.hasExpired(session.routerIdentity())
                                 ? CompletableFuture.failedStage(failure)
                                 : CompletableFuture.completedStage(held));

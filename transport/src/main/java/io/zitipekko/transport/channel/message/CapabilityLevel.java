@@ -22,7 +22,10 @@ public enum CapabilityLevel {
      */
     EXTENDED(3),
 
-    /** Release 0.3.0, in which trust can be withdrawn. A controller applies the allowed names of routers and fleets. */
+    /**
+     * Release 0.3.0, in which trust can be withdrawn. A controller applies the allowed names of routers and fleets.
+     * A controller knows strict mode and bound legacy sessions, and a router takes digests of legacy tokens.
+     */
     GUARDED(4);
 
     /** The level of this build. */

@@ -46,6 +46,9 @@ public record Gaps(boolean strict, List<Gap> open) {
     private static Optional<Gap> strictMode(ModelView view) {
         return StrictModes.isOn(view)
                 ? Optional.empty()
-                : Optional.of(new Gap("strict", "is off: start a server or controller once with --strict"));
+                : Optional.of(
+                        new Gap(
+                                "strict",
+                                "is off, so routers may get tokens that work at the API: start a server or controller once with --strict"));
     }
 }

@@ -66,7 +66,7 @@ public record OidcServices(
                         sessions.identities(),
                         events,
                         clock),
-                new TokenRevoker(signed, sessions.revocations()),
+                new TokenRevoker(signed, sessions.revocations(), sessions.tokenSessions()),
                 sessions.tokenSessions(),
                 signers);
     }

@@ -37,6 +37,9 @@ public interface ApiSessions {
     /** Finds the session that a token opens at this moment. Empty for any other text. Does not count as activity. */
     Optional<AuthenticatedSession> resolve(String token);
 
+    /** Like {@link #resolve(String)}, for a token that a client shows at the API. It may need a certificate. */
+    Optional<AuthenticatedSession> resolve(String token, PresentedCertificates presented);
+
     /** Finds a session by its id, if it may be used at this moment. */
     Optional<AuthenticatedSession> find(ApiSessionId id);
 

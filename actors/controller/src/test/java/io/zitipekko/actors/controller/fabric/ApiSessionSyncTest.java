@@ -14,7 +14,9 @@ import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Sessions;
+import io.zitipekko.actors.token.TokenDigest;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.edge.ApiSessionAdded;
@@ -121,6 +123,34 @@ class ApiSessionSyncTest {
         await().untilAsserted(() -> assertThat(ids(router)).containsExactly("", "as3"));
         assertThat(router.all(ControlContentType.API_SESSION_UPDATED, ApiSessionUpdated.parser()))
                 .isEmpty();
+    }
+
+    @Test
+    void ourRoutersGetOnlyDigestsOfTokens() {
+        ApiSession first = Samples.apiSession("as1", "ann", "a1");
+        ApiSession second = Samples.apiSession("as2", "ann", "a1");
+        network.change(Samples.put(first));
+        hello();
+        FakeRouter ours = network.enroll("r2");
+        ours.revision = CapabilityLevel.GUARDED.appendTo("ziti-pekko");
+        ours.connect();
+        ours.tell(ControlContentType.CLIENT_HELLO, ClientHello.getDefaultInstance());
+        await().untilAsserted(() -> assertThat(ids(ours)).contains("as1"));
+
+        network.change(Samples.put(second));
+        network.change(Samples.put(ApiSessionCertificates.TYPE, Samples.apiSessionCertificate("c2", "as2")));
+        network.change(Samples.delete(ApiSessions.TYPE, "as1"));
+
+        ours.expect(ControlContentType.API_SESSION_REMOVED, ApiSessionRemoved.parser(), r -> true);
+        router.expect(ControlContentType.API_SESSION_REMOVED, ApiSessionRemoved.parser(), r -> true);
+        assertThat(bodies(ours))
+                .contains(TokenDigest.of(first.token()), TokenDigest.of(second.token()))
+                .doesNotContain(first.token(), second.token());
+        assertThat(bodies(router)).contains(first.token(), second.token());
+    }
+
+    private static String bodies(FakeRouter router) {
+        return router.channel().sent().stream().map(Message::bodyText).toList().toString();
     }
 
     /** The sessions in each message. */

@@ -374,6 +374,11 @@ final class TestFabric implements AutoCloseable {
         }
 
         @Override
+        public Optional<AuthenticatedSession> resolve(String token, PresentedCertificates presented) {
+            return Optional.empty();
+        }
+
+        @Override
         public Optional<AuthenticatedSession> resolve(String token) {
             return Optional.empty();
         }

@@ -331,7 +331,7 @@ class TokensInHaClusterTest {
     }
 
     private static TokenGrants.Client client() {
-        return new TokenGrants.Client("native", "https://ctrl.test:1280/oidc", NONE, "127.0.0.1");
+        return new TokenGrants.Client("native", "https://ctrl.test:1280/oidc", NONE, "127.0.0.1", false);
     }
 
     private static String challenge() {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param totpAt the time at which the user gave a one-time password; null if there was none
  * @param signerLogin the external signer's token that opened the session; null for other log-ins
  * @param forManagement whether the log-in came to the management API; such a session opens no connection to a router
+ * @param bound whether the API accepts the token only together with a certificate of the session
  */
 @RecordBuilder
 public record ApiSession(
@@ -40,7 +41,8 @@ public record ApiSession(
         @Nullable ClaimedId claimed,
         @Nullable Instant totpAt,
         @Nullable SignerLogin signerLogin,
-        boolean forManagement)
+        boolean forManagement,
+        boolean bound)
         implements Entity, ApiSessionBuilder.With {
     public ApiSession {
         configTypes = Immutable.list(configTypes);

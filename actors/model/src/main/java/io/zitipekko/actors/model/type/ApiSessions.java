@@ -75,7 +75,7 @@ public final class ApiSessions {
      * rules apply if a token of an external signer opened the session.
      */
     public static boolean admitted(Entities entities, ApiSession session) {
-        return byPolicy(entities, session) && byAuthority(entities, session);
+        return byPolicy(entities, session) && byAuthority(entities, session) && byStrictMode(entities, session);
     }
 
     /** Whether a certificate opened the session, so its user has proved a private key. */
@@ -85,6 +85,11 @@ public final class ApiSessions {
                         && entities.get(Authenticators.TYPE, session.authenticatorId())
                                 .filter(known -> known.credential() instanceof Authenticator.Certificate)
                                 .isPresent();
+    }
+
+    /** Routers get or see the tokens of the client API. */
+    private static boolean byStrictMode(Entities entities, ApiSession session) {
+        return session.forManagement() || session.bound() || !StrictModes.isOn(entities);
     }
 
     private static boolean byPolicy(Entities entities, ApiSession session) {

@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.id.StrictModeId;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Whether a network has the safer defaults that would break older command lines and programs. This is in the model, so that
@@ -26,6 +27,11 @@ public final class StrictModes {
 
     public static boolean isOn(Entities entities) {
         return entities.count(TYPE) > 0;
+    }
+
+    /** Empty unless the network is strict. */
+    public static Optional<Instant> since(Entities entities) {
+        return entities.get(TYPE, ID).map(mode -> mode.meta().createdAt());
     }
 
     /** Makes a network strict that is not. */

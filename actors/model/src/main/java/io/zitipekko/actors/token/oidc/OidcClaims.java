@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param expiredCertificates {@code z_cae}: whether the proved certificate may have expired
  * @param loginCertificateEnd {@code z_lce}: the time at which the certificate of the log-in expires; null for other
  *     methods, and in tokens of older controllers
+ * @param keptFromRouters {@code z_kfr}: whether the client has another token for routers
  */
 @RecordBuilder
 public record OidcClaims(
@@ -69,8 +70,12 @@ public record OidcClaims(
         boolean certKeyRollRequested,
         boolean improperClientCertChain,
         boolean expiredCertificates,
-        @Nullable Instant loginCertificateEnd)
+        @Nullable Instant loginCertificateEnd,
+        boolean keptFromRouters)
         implements OidcClaimsBuilder.With {
+    /** No certificate has this fingerprint. */
+    private static final List<Fingerprint> NO_CERTIFICATE = List.of(new Fingerprint("0".repeat(40)));
+
     public OidcClaims {
         methods = methods == null ? List.of() : List.copyOf(methods);
         scopes = scopes == null ? List.of() : List.copyOf(scopes);
@@ -78,6 +83,19 @@ public record OidcClaims(
         configTypes = configTypes == null ? List.of() : List.copyOf(configTypes);
         sdkInfo = sdkInfo == null ? Map.of() : Map.copyOf(sdkInfo);
         envInfo = envInfo == null ? Map.of() : Map.copyOf(envInfo);
+    }
+
+    /** Whether the token alone is enough. */
+    public boolean isBearer() {
+        return certFingerprints.isEmpty();
+    }
+
+    /**
+     * The claims of the router token for a bearer token. It is bound, but lists no real certificate. So routers and APIs
+     * accept it only with a certificate that was issued for its API session.
+     */
+    public OidcClaims forRouters() {
+        return withCertFingerprints(NO_CERTIFICATE);
     }
 
     /** The time at which the log-in ends because its certificate expires; empty if it does not end so. */

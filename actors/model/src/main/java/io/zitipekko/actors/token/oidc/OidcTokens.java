@@ -87,6 +87,9 @@ public final class OidcTokens {
         if (claims.admin()) {
             out.claim("z_ia", true);
         }
+        if (claims.keptFromRouters()) {
+            out.claim("z_kfr", true);
+        }
         if (claims.vouchedBy() != null) {
             out.claim("z_via", claims.vouchedBy());
         }
@@ -157,6 +160,7 @@ public final class OidcTokens {
                     .vouchedBy(claims.getStringClaim("z_via"))
                     .externalId(claims.getStringClaim("z_eid"))
                     .admin(flag(claims, "z_ia"))
+                    .keptFromRouters(flag(claims, "z_kfr"))
                     .configTypes(claims.getStringListClaim("z_ct"))
                     .applicationId(claims.getStringClaim("z_aid"))
                     .sdkInfo(map(claims, "z_sdk"))

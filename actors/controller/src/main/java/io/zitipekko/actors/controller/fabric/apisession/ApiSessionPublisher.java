@@ -27,9 +27,11 @@ import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.ServiceSessionClaims;
 import io.zitipekko.actors.token.ServiceSessionTokens;
+import io.zitipekko.actors.token.TokenDigest;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
@@ -41,6 +43,8 @@ import io.zitipekko.transport.control.proto.edge.Listener;
 import io.zitipekko.transport.control.proto.edge.SessionRemoved;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -55,10 +59,11 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps each edge router's table of legacy API sessions up to date (protocol/03 section 11). A router gets all sessions
- * after its hello, then each change. Each change is encoded once for all routers. Full states and increments follow the
+ * after its hello, then each change. Each change is encoded once for each {@link Form}. Full states and increments follow the
  * same sequence of commits, so nothing is lost between them. Resumes after a failure. A router that misses a change
  * requests everything again.
  */
@@ -93,9 +98,9 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     public record Committed(Model.Commit commit) implements Command {}
 
     private final ServiceSessionTokens tokens;
-    private final Set<ConnectedRouter> synced = new LinkedHashSet<>();
+    private final Map<ConnectedRouter, Form> synced = new LinkedHashMap<>();
     /** Routers that have asked about sessions or received some. They are told about each ended session. */
-    private final Set<ConnectedRouter> followers = new LinkedHashSet<>();
+    private final Map<ConnectedRouter, Form> followers = new LinkedHashMap<>();
 
     private ModelView view;
 
@@ -108,7 +113,21 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
      */
     private record Encoded(List<byte[]> chunks, List<Message> added) {}
 
-    private SoftReference<Encoded> encoded = new SoftReference<>(null);
+    private final Map<Form, SoftReference<Encoded>> encoded = new EnumMap<>(Form.class);
+
+    /** How a router is told a token. OpenZiti's routers and our older ones need the token itself. */
+    private enum Form {
+        TOKEN,
+        DIGEST;
+
+        static Form of(ConnectedRouter router) {
+            return CapabilityLevel.GUARDED.isReachedBy(router.status().version().revision()) ? DIGEST : TOKEN;
+        }
+
+        String token(ApiSession session) {
+            return this == DIGEST ? TokenDigest.of(session.token()) : session.token();
+        }
+    }
 
     public static Behavior<Command> create(Model model, ServiceSessionTokens tokens) {
         Behavior<Command> behavior = Behaviors.setup(context -> new ApiSessionPublisher(context, model.view(), tokens));
@@ -129,7 +148,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
                 .onMessage(ValidateSessions.class, this::validateSessions)
                 .onMessage(Committed.class, this::committed)
                 .onMessage(OwnerLost.class, lost -> {
-                    List.copyOf(synced).stream()
+                    List.copyOf(synced.keySet()).stream()
                             .filter(router -> !router.status().isOurs())
                             .forEach(this::fullState);
                     return this;
@@ -166,13 +185,14 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
         if (router.isClosed()) {
             return this;
         }
-        synced.add(router);
-        followers.add(router);
+        Form form = Form.of(router);
+        synced.put(router, form);
+        followers.put(router, form);
         String syncId = UUID.randomUUID().toString();
-        Encoded all = encoded.get();
+        Encoded all = encoded(form);
         if (all == null) {
-            all = new Encoded(encode(), new ArrayList<>());
-            encoded = new SoftReference<>(all);
+            all = new Encoded(encode(form), new ArrayList<>());
+            encoded.put(form, new SoftReference<>(all));
         }
         int chunks = all.chunks().size();
         for (int sequence = 0; sequence < chunks; sequence++) {
@@ -190,14 +210,19 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
         return this;
     }
 
-    private List<byte[]> encode() {
+    private @Nullable Encoded encoded(Form form) {
+        SoftReference<Encoded> kept = encoded.get(form);
+        return kept == null ? null : kept.get();
+    }
+
+    private List<byte[]> encode(Form form) {
         List<ApiSession> all = new ArrayList<>(view.all(ApiSessions.TYPE));
         all.removeIf(session -> !usable(view, session));
         List<byte[]> chunks = new ArrayList<>();
         // Send one message even without sessions, because a router that was away may still have some.
         for (int from = 0; from < Math.max(1, all.size()); from += CHUNK) {
             ApiSessionAdded.Builder chunk = ApiSessionAdded.newBuilder().setIsFullState(true);
-            all.subList(from, Math.min(all.size(), from + CHUNK)).forEach(s -> chunk.addApiSessions(wire(s)));
+            all.subList(from, Math.min(all.size(), from + CHUNK)).forEach(s -> chunk.addApiSessions(wire(s, form)));
             chunks.add(chunk.build().toByteArray());
         }
         return chunks;
@@ -216,9 +241,9 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     }
 
     /** A session in its form for routers, with all certificates that may open an edge connection for it. */
-    private io.zitipekko.transport.control.proto.edge.ApiSession wire(ApiSession session) {
+    private io.zitipekko.transport.control.proto.edge.ApiSession wire(ApiSession session, Form form) {
         return io.zitipekko.transport.control.proto.edge.ApiSession.newBuilder()
-                .setToken(session.token())
+                .setToken(form.token(session))
                 .setId(session.id().value())
                 .setIdentityId(session.identityId().value())
                 .addAllCertFingerprints(fingerprints(view, session))
@@ -254,7 +279,7 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
         if (skipped) {
             // A whole state was installed, so there are no single changes to send.
             encoded.clear();
-            List.copyOf(synced).forEach(this::fullState);
+            List.copyOf(synced.keySet()).forEach(this::fullState);
             return this;
         }
         Map<String, ApiSession> added = new LinkedHashMap<>();
@@ -285,16 +310,15 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
         if (!removed.isEmpty() || !updated.isEmpty()) {
             encoded.clear();
         }
-        publishRemovals(removed, removedSessions);
-        if (!added.isEmpty()) {
-            ApiSessionAdded.Builder body = ApiSessionAdded.newBuilder();
-            added.values().forEach(s -> body.addApiSessions(wire(s)));
-            toAll(remembered(message(ControlContentType.API_SESSION_ADDED, body)));
+        for (Form form : Form.values()) {
+            if (encoded.containsKey(form) || followers.containsValue(form)) {
+                publish(form, removed.values(), added.values(), updated.values());
+            }
         }
-        if (!updated.isEmpty()) {
-            ApiSessionUpdated.Builder body = ApiSessionUpdated.newBuilder();
-            updated.values().forEach(s -> body.addApiSessions(wire(s)));
-            toAll(message(ControlContentType.API_SESSION_UPDATED, body));
+        for (List<String> chunk : chunks(List.copyOf(removedSessions))) {
+            // These tokens are signed and not stored. Routers know a session by the id in its token.
+            Message message = sessionsRemoved(chunk, chunk);
+            followers.keySet().forEach(router -> router.send(Lane.DEFAULT, message));
         }
         return this;
     }
@@ -375,15 +399,22 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
                 .ifPresent(s -> updated.put(s.id().value(), s));
     }
 
-    private void publishRemovals(Map<String, ApiSession> removed, Set<String> removedSessions) {
-        for (List<ApiSession> chunk : chunks(List.copyOf(removed.values()))) {
+    private void publish(
+            Form form, Collection<ApiSession> removed, Collection<ApiSession> added, Collection<ApiSession> updated) {
+        for (List<ApiSession> chunk : chunks(List.copyOf(removed))) {
             ApiSessionRemoved.Builder body = ApiSessionRemoved.newBuilder();
-            chunk.forEach(s -> body.addTokens(s.token()).addIds(s.id().value()));
-            toFollowers(message(ControlContentType.API_SESSION_REMOVED, body));
+            chunk.forEach(s -> body.addTokens(form.token(s)).addIds(s.id().value()));
+            send(followers, form, message(ControlContentType.API_SESSION_REMOVED, body));
         }
-        for (List<String> chunk : chunks(List.copyOf(removedSessions))) {
-            // These tokens are signed and not stored. Routers know a session by the id in its token.
-            toFollowers(sessionsRemoved(chunk, chunk));
+        if (!added.isEmpty()) {
+            ApiSessionAdded.Builder body = ApiSessionAdded.newBuilder();
+            added.forEach(s -> body.addApiSessions(wire(s, form)));
+            send(synced, form, remembered(form, message(ControlContentType.API_SESSION_ADDED, body)));
+        }
+        if (!updated.isEmpty()) {
+            ApiSessionUpdated.Builder body = ApiSessionUpdated.newBuilder();
+            updated.forEach(s -> body.addApiSessions(wire(s, form)));
+            send(synced, form, message(ControlContentType.API_SESSION_UPDATED, body));
         }
     }
 
@@ -406,28 +437,28 @@ public final class ApiSessionPublisher extends AbstractBehavior<ApiSessionPublis
     }
 
     /** Routers that connect later get the message after the encoded sessions. */
-    private Message remembered(Message added) {
-        Encoded known = encoded.get();
+    private Message remembered(Form form, Message added) {
+        Encoded known = encoded(form);
         if (known != null && known.added().size() < MOST_ADDED) {
             known.added().add(added);
         } else {
-            encoded.clear();
+            encoded.remove(form);
         }
         return added;
     }
 
-    private void toFollowers(Message message) {
-        followers.forEach(router -> router.send(Lane.DEFAULT, message));
-    }
-
-    private void toAll(Message message) {
-        synced.forEach(router -> router.send(Lane.DEFAULT, message));
+    private static void send(Map<ConnectedRouter, Form> routers, Form form, Message message) {
+        routers.forEach((router, its) -> {
+            if (its == form) {
+                router.send(Lane.DEFAULT, message);
+            }
+        });
     }
 
     private Behavior<Command> validateSessions(ValidateSessions request) {
         if (!request.router().isClosed()) {
             // The router may ask before it has its full state. It must not miss a session that ends in between.
-            followers.add(request.router());
+            followers.put(request.router(), Form.of(request.router()));
         }
         List<String> gone = new ArrayList<>();
         List<String> ids = new ArrayList<>();

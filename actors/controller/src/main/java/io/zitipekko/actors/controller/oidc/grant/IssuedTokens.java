@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param idToken null if the client gets none
  * @param expiresIn lifetime of the access token
  * @param sessionCertPem certificate that the client asked for, leaf first; null if it asked for none
+ * @param routerToken what the client shows to routers instead of the access token; null if it gets none
  */
 public record IssuedTokens(
         String accessToken,
@@ -18,7 +19,8 @@ public record IssuedTokens(
         @Nullable String idToken,
         Duration expiresIn,
         List<String> scopes,
-        @Nullable String sessionCertPem) {
+        @Nullable String sessionCertPem,
+        @Nullable String routerToken) {
     public IssuedTokens {
         scopes = List.copyOf(scopes);
     }

@@ -90,8 +90,14 @@ public final class TokenGrants {
      * @param issuer address of the controller that the client uses; becomes the issuer of its tokens
      * @param presented certificates of the client's connection
      * @param remoteAddress address of the client's connection
+     * @param wantsRouterToken whether the client keeps a bearer token from routers, if it gets another one for them
      */
-    public record Client(String id, String issuer, PresentedCertificates presented, String remoteAddress) {}
+    public record Client(
+            String id,
+            String issuer,
+            PresentedCertificates presented,
+            String remoteAddress,
+            boolean wantsRouterToken) {}
 
     /** The kind of a token. */
     public enum Kind {
@@ -145,7 +151,8 @@ public final class TokenGrants {
                     scopes.contains(OPENID) ? issuer.id(login.request().nonce(), access, code) : null,
                     issuer.expiresIn(),
                     scopes,
-                    certified.chainPem());
+                    certified.chainPem(),
+                    issuer.forRouters());
         });
     }
 
@@ -176,7 +183,8 @@ public final class TokenGrants {
                             scopes.contains(OPENID) ? issuer.id("", access, null) : null,
                             issuer.expiresIn(),
                             scopes,
-                            certified.chainPem());
+                            certified.chainPem(),
+                            issuer.forRouters());
                     identities.refreshed(former, next);
                     return issued;
                 });
@@ -219,7 +227,8 @@ public final class TokenGrants {
                             null,
                             issuer.expiresIn(),
                             certified.claims().scopes(),
-                            certified.chainPem());
+                            certified.chainPem(),
+                            wanted == Kind.ID ? null : issuer.forRouters());
                 });
     }
 

@@ -52,12 +52,19 @@ final class TokenIssuer {
                 .issuedAt(now)
                 .expiresAt(expiry(login, now.plus(durations.access())))
                 .admin(identity.admin())
+                .keptFromRouters(client.wantsRouterToken() && login.isBearer())
                 .externalId(identity.externalId())
                 .build();
     }
 
     String access() {
         return tokens.sign(access);
+    }
+
+    /** Null if the client wants none, or needs none because its access token is bound. */
+    @Nullable
+    String forRouters() {
+        return access.keptFromRouters() ? tokens.sign(access.forRouters()) : null;
     }
 
     Duration expiresIn() {

@@ -4,6 +4,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.actors.controller.oidc.OidcException;
 import io.zitipekko.actors.controller.oidc.OidcException.Code;
 import io.zitipekko.actors.controller.session.token.TokenRevocations;
+import io.zitipekko.actors.controller.session.token.TokenSessions;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.ApiSessionId;
@@ -13,6 +14,7 @@ import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcTokens;
+import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,8 +30,10 @@ public final class TokenRevoker {
     private final SignedTokens signed;
     private final OidcTokens tokens;
     private final TokenRevocations revocations;
+    private final TokenSessions sessions;
 
-    public TokenRevoker(SignedTokens signed, TokenRevocations revocations) {
+    public TokenRevoker(SignedTokens signed, TokenRevocations revocations, TokenSessions sessions) {
+        this.sessions = sessions;
         this.signed = signed;
         this.tokens = new OidcTokens(signed);
         this.revocations = revocations;
@@ -38,10 +42,16 @@ public final class TokenRevoker {
     /**
      * Revokes an access token. For a refresh token, revokes all tokens of its log-in. Does nothing for an invalid
      * token.
+     *
+     * @throws OidcException if the caller may be a router that was shown this token
      */
-    public CompletionStage<Void> revoke(String token) {
+    public CompletionStage<Void> revoke(String token, PresentedCertificates presented) {
         Optional<OidcClaims> access = claims(token, OidcClaims.Type.ACCESS);
         if (access.isPresent()) {
+            if (!sessions.mayRevoke(access.get(), presented)) {
+                throw new OidcException(
+                        Code.ACCESS_DENIED, "the token is bound to a certificate that this connection did not present");
+            }
             return end(
                     Revocation.Type.JTI,
                     access.get().tokenId(),

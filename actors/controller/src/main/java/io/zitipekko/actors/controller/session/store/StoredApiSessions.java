@@ -28,14 +28,19 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.ApiSessionBuilder;
+import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.ApiSessionCertificateId;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.policy.ApiSessionValidity;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureAnswers;
+import io.zitipekko.actors.model.type.StrictModes;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.text.Cause;
@@ -130,6 +135,7 @@ public record StoredApiSessions(
                 .claimed(passed.claimed().orElse(null))
                 .signerLogin(passed.signerLogin().orElse(null))
                 .forManagement(request.forManagement())
+                .bound(passed.leaf().isPresent() && binds(request))
                 .build();
         List<Change> changes = new ArrayList<>();
         changes.add(new Change.Put<>(TYPE, session, null));
@@ -144,6 +150,20 @@ public record StoredApiSessions(
             inherited.ifPresent(answers -> changes.add(new Change.Put<>(PostureAnswers.TYPE, answers, null)));
             return store(identity, session, changes, request, true);
         });
+    }
+
+    /**
+     * Whether the token of a certificate login needs that certificate from now on. SDKs describe themselves, and always
+     * present it. Scripts may send the token alone, so only a strict network binds theirs. An older controller could
+     * not change a bound session.
+     */
+    private boolean binds(LoginRequest request) {
+        ModelView view = model.view();
+        return !request.forManagement()
+                && (StrictModes.isOn(view)
+                        || !request.sdkInfo().isEmpty()
+                                && view.all(Controllers.TYPE).stream()
+                                        .allMatch(controller -> controller.has(CapabilityLevel.GUARDED)));
     }
 
     /**
@@ -184,6 +204,26 @@ public record StoredApiSessions(
         }
         ModelView view = model.view();
         return view.find(TYPE, BY_TOKEN, token).flatMap(session -> live(view, session));
+    }
+
+    @Override
+    public Optional<AuthenticatedSession> resolve(String token, PresentedCertificates presented) {
+        return resolve(token)
+                .filter(found -> !found.session().bound()
+                        || presented
+                                .leaf()
+                                .filter(leaf -> isBoundTo(model.view(), found.session(), Fingerprint.of(leaf)))
+                                .isPresent());
+    }
+
+    /** The authenticator's own certificate counts, because an SDK may go on with its session after a renewal. */
+    private static boolean isBoundTo(ModelView view, ApiSession session, Fingerprint leaf) {
+        return session.certFingerprints().contains(leaf)
+                || Optional.ofNullable(session.authenticatorId())
+                        .flatMap(id -> view.get(Authenticators.TYPE, id))
+                        .filter(known -> known.credential() instanceof Authenticator.Certificate own
+                                && own.fingerprint().equals(leaf))
+                        .isPresent();
     }
 
     @Override

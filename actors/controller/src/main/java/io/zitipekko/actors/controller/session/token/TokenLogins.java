@@ -15,6 +15,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import java.time.Duration;
 import java.util.List;
@@ -55,9 +56,19 @@ public final class TokenLogins {
      * external signer behind it admits log-ins.
      */
     public static boolean admitted(ModelView view, Identity identity, OidcClaims claims) {
-        return view.get(AuthPolicies.TYPE, identity.authPolicyId())
-                .filter(policy -> claims.methods().stream().allMatch(method -> permits(view, policy, method, claims)))
-                .isPresent();
+        return !precedesStrictMode(view, claims)
+                && view.get(AuthPolicies.TYPE, identity.authPolicyId())
+                        .filter(policy ->
+                                claims.methods().stream().allMatch(method -> permits(view, policy, method, claims)))
+                        .isPresent();
+    }
+
+    /** Routers may have the bearer tokens of such a log-in, and their clients would go on showing them. */
+    private static boolean precedesStrictMode(ModelView view, OidcClaims claims) {
+        return claims.isBearer()
+                && StrictModes.since(view)
+                        .filter(since -> claims.authTime().getEpochSecond() < since.getEpochSecond())
+                        .isPresent();
     }
 
     private static boolean permits(ModelView view, AuthPolicy policy, String method, OidcClaims claims) {

@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.InvalidTokenException.Reason;
 import io.zitipekko.actors.token.ServiceSessionClaims;
@@ -81,6 +82,16 @@ public final class TokenSessions {
                     Reason.INVALID, "the token is bound to a certificate that this connection did not present");
         }
         return session;
+    }
+
+    /**
+     * Whether a client may revoke an access token. Scripts may do so without its certificate, unless the network is strict
+     * or it is a router token.
+     */
+    public boolean mayRevoke(OidcClaims claims, PresentedCertificates presented) {
+        ModelView view = model.view();
+        return !StrictModes.isOn(view) && !claims.keptFromRouters()
+                || proof.holds(claims, presented, view, clock.instant());
     }
 
     /**

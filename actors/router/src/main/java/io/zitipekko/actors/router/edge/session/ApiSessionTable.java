@@ -3,12 +3,9 @@ package io.zitipekko.actors.router.edge.session;
 import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.router.ControllerId;
 import io.zitipekko.actors.router.Registration;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.zitipekko.actors.token.TokenDigest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +63,7 @@ public final class ApiSessionTable {
     public void remove(Collection<String> removedTokens, Collection<ApiSessionId> removedIds) {
         List<LegacyApiSession> gone = new ArrayList<>();
         synchronized (this) {
-            removedTokens.forEach(token -> removeLocked(key(token), gone));
+            removedTokens.forEach(token -> removeLocked(TokenDigest.ofAnnounced(token), gone));
             for (ApiSessionId id : removedIds) {
                 String key = tokens.get(id);
                 if (key != null) {
@@ -101,7 +98,7 @@ public final class ApiSessionTable {
                 if (session.controller().equals(controller)
                         && !listed.contains(session.id())
                         && (known.visit() < visit || session.id().value().compareTo(newest) <= 0)) {
-                    removeLocked(key(session.token()), gone);
+                    removeLocked(TokenDigest.ofAnnounced(session.token()), gone);
                 }
             }
         }
@@ -109,7 +106,7 @@ public final class ApiSessionTable {
     }
 
     public Optional<LegacyApiSession> find(String token) {
-        String key = key(token);
+        String key = TokenDigest.of(token);
         synchronized (this) {
             return Optional.ofNullable(byToken.get(key)).map(Known::session);
         }
@@ -121,7 +118,7 @@ public final class ApiSessionTable {
      */
     public CompletionStage<Optional<LegacyApiSession>> await(
             String token, Predicate<LegacyApiSession> acceptable, Duration timeout) {
-        Waiter waiter = new Waiter(key(token), acceptable, new CompletableFuture<>());
+        Waiter waiter = new Waiter(TokenDigest.of(token), acceptable, new CompletableFuture<>());
         synchronized (this) {
             Known known = byToken.get(waiter.key);
             if (known != null && acceptable.test(known.session())) {
@@ -149,7 +146,7 @@ public final class ApiSessionTable {
     }
 
     private void putLocked(LegacyApiSession session, List<Runnable> after) {
-        String key = key(session.token());
+        String key = TokenDigest.ofAnnounced(session.token());
         Known before = byToken.put(key, new Known(session, visits.getOrDefault(session.controller(), 0)));
         String otherToken = tokens.put(session.id(), key);
         if (otherToken != null && !otherToken.equals(key)) {
@@ -184,16 +181,6 @@ public final class ApiSessionTable {
 
     private void tellRemoved(LegacyApiSession session) {
         listeners.forEach(listener -> listener.onRemoved(session));
-    }
-
-    private static String key(String token) {
-        try {
-            return Base64.getEncoder()
-                    .encodeToString(
-                            MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 
     /** Receives removed sessions and those that have lost certificates. */

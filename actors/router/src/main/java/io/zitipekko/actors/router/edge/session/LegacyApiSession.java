@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * A legacy API session as a controller announced it (protocol/03 section 11).
  *
- * @param token token that SDKs show; secret
+ * @param token token that SDKs show, or its digest; secret
  * @param fingerprints certificates that may open edge channels for it
  * @param controller the announcing controller, which also creates its circuits
  */
