@@ -40,6 +40,7 @@ import io.zitipekko.api.management.policy.ServiceEdgeRouterPolicyResource;
 import io.zitipekko.api.management.policy.ServicePolicyResource;
 import io.zitipekko.api.management.router.EdgeRouterResource;
 import io.zitipekko.api.management.router.TransitRouterResource;
+import io.zitipekko.api.management.router.UnconfirmedRouters;
 import io.zitipekko.api.management.service.ConfigResource;
 import io.zitipekko.api.management.service.ConfigTypeResource;
 import io.zitipekko.api.management.service.ServiceResource;
@@ -130,6 +131,7 @@ public final class ManagementApi {
                         TerminatorResource.Dialect.MANAGEMENT,
                         action -> Access.permission("terminator", action))
                 .addTo(routes);
+        new UnconfirmedRouters(context).addTo(routes);
         new IdentityActions(context).addTo(routes);
         new IdentityPosture(context).addTo(routes);
         new IdentityServiceConfigs(context).addTo(routes);

@@ -152,7 +152,15 @@ final class RuleAcrossFaultsIT {
 
             dials.client.awaitChannelClosed();
             stays.client.assertEchoes(CIRCUIT, "still here");
+            awaitStopped(DISABLED_WHILE_AWAY);
         }
+    }
+
+    private static void awaitStopped(int router) {
+        await().atMost(MiniOverlay.PATIENCE)
+                .until(() -> overlay.management().get("unconfirmed-routers").isEmpty());
+        assertThat(overlay.network().router(router).running().forwarder().circuitCount())
+                .isZero();
     }
 
     private static JsonNode revoke(String identity) {
@@ -322,6 +330,7 @@ final class RuleAcrossFaultsIT {
             dials.client.awaitChannelClosed();
             hosts.host.awaitChannelClosed();
             assertRefused(dials.client, dials.client.identity());
+            awaitStopped(DELETED_ROUTER);
             stays.client.assertEchoes(CIRCUIT, "still here");
             stays.assertStillHosted();
         }

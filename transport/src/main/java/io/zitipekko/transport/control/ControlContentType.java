@@ -95,5 +95,8 @@ public final class ControlContentType {
     /** Our own message: a controller asks a router to confirm that an identity has lost its connections. */
     public static final int CONFIRM_REVOCATION = 50_106;
 
+    /** Our own message: a controller asks a disabled, deleted or re-enrolled router to confirm that it has stopped. */
+    public static final int CONFIRM_EXCLUSION = 50_140;
+
     private ControlContentType() {}
 }

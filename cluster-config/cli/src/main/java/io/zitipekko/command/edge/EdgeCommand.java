@@ -3,6 +3,7 @@ package io.zitipekko.command.edge;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.application.EnrollCommand;
 import io.zitipekko.command.edge.access.CaCommands;
+import io.zitipekko.command.edge.access.DismissCommand;
 import io.zitipekko.command.edge.access.EnrollmentCommands;
 import io.zitipekko.command.edge.diagnosis.TracerouteCommand;
 import io.zitipekko.command.edge.list.ListEntities;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Command;
     UpdateCommand.class,
     CaCommands.VerifyCommand.class,
     DeleteEntities.OfEdge.class,
+    DismissCommand.class,
     DbCommand.class,
     ControllerVersion.class,
     QuickstartCommand.class,

@@ -171,6 +171,8 @@ final class RunningServer {
             String token = new Invitations(client, LOG::info)
                     .router(name, hosts, new Invitation(roles, Duration.ofHours(1), true, Optional.empty()));
             RouterEnrollment.enroll(config, token, Optional.of(login.url()));
+            // Its former certificate cannot confirm, but it ran here.
+            client.deleteIfPresent("unconfirmed-routers", client.resolve("edge-routers", "name:" + name));
         }
         // In a cluster the router may have replaced localhost by the public address, which this machine may not reach.
         EndpointsFile endpoints = new EndpointsFile(config.endpointsFile());

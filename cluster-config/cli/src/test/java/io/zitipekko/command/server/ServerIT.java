@@ -327,4 +327,35 @@ class ServerIT {
         return printed(() -> CommandLines.run(
                 Stream.concat(Stream.of("status"), Stream.of(options)).toArray(String[]::new)));
     }
+
+    @Test
+    void anExcludedRouterKeepsReceiptsIncompleteUntilItConfirmsOrIsDismissed()
+            throws IOException, InterruptedException {
+        up("leaver", invite("leaver"));
+        for (String name : List.of("lost", "back")) {
+            run("up", invite(name + " --router"), "--enroll-only", "--home", machine(name));
+            run("edge", "delete", "edge-router", name);
+        }
+        end(server);
+        serve();
+
+        assertThat(printed(
+                        () -> assertThat(CommandLines.run("revoke", "leaver")).isOne()))
+                .contains("lost: UNCONFIRMED, it was deleted", "back: UNCONFIRMED");
+        assertThat(status()).containsPattern("unconfirmed .*'lost'");
+        assertThat(refusal("edge", "dismiss", "router1")).contains("disable or delete it first");
+
+        Thread router = inBackground("up", "--home", machine("back"));
+        try {
+            await().atMost(PATIENCE).until(() -> !list("unconfirmed-routers", "")
+                    .findValuesAsText("name")
+                    .contains("back"));
+        } finally {
+            end(router);
+        }
+        assertThat(run("edge", "dismiss")).containsPattern("lost.*deleted");
+        run("edge", "dismiss", "lost");
+
+        assertThat(printed(() -> CommandLines.run("revoke", "leaver"))).doesNotContain("lost:", "back:");
+    }
 }

@@ -16,6 +16,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
 import io.zitipekko.actors.model.type.Revocations;
+import io.zitipekko.actors.model.type.RouterExclusions;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.node.openziti.ModelImport;
 import java.lang.reflect.RecordComponent;
@@ -43,6 +44,7 @@ public final class StoreComparison {
             PostureAnswers.TYPE,
             Sessions.TYPE,
             Revocations.TYPE,
+            RouterExclusions.TYPE,
             Controllers.TYPE,
             RemovedControllers.TYPE);
 

@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.type.AllowedNames;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.RouterExclusions;
 import io.zitipekko.actors.model.type.StrictModes;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,8 @@ public record Gaps(boolean strict, List<Gap> open) {
     public record Gap(String name, String text) {}
 
     /** One for each kind of gap, in the order of {@code status}. */
-    private static final List<Function<ModelView, Optional<Gap>>> CHECKS = List.of(Gaps::strictMode, Gaps::routerNames);
+    private static final List<Function<ModelView, Optional<Gap>>> CHECKS =
+            List.of(Gaps::strictMode, Gaps::exclusions, Gaps::routerNames);
 
     public static Gaps of(ModelView view) {
         return new Gaps(
@@ -41,6 +43,16 @@ public record Gaps(boolean strict, List<Gap> open) {
                         "names",
                         "are not fixed for the routers " + routers + ", so these can pose as a controller to OpenZiti's"
                                 + " clients: use --strict, or 'edge update edge-router NAME --allowed-names LIST'"));
+    }
+
+    private static Optional<Gap> exclusions(ModelView view) {
+        return Optional.of(RouterExclusions.unconfirmed(view))
+                .filter(routers -> !routers.isEmpty())
+                .map(routers -> new Gap(
+                        "unconfirmed",
+                        "excluded routers may still have circuits: "
+                                + Names.some(routers.stream().map(RouterExclusions.Unconfirmed::name))
+                                + ". See 'edge dismiss'"));
     }
 
     private static Optional<Gap> strictMode(ModelView view) {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  *
  * @param index an index of the model at which the identity is disabled
  * @param connections the identity's open circuits at that time, as far as this controller knew them
- * @param routers all enrolled routers
+ * @param routers all enrolled routers, and the deleted or re-enrolled ones that have not confirmed that they have stopped
  */
 public record RevocationReceipt(long index, List<Connection> connections, List<Node> routers, List<Node> controllers) {
     /** How much a node has confirmed. */
@@ -17,7 +17,7 @@ public record RevocationReceipt(long index, List<Connection> connections, List<N
         CONFIRMED,
         /** A router that cannot confirm. Inspections show that it has the change, and that the identity is not connected. */
         INSPECTED,
-        /** A disabled router, which may not connect to a controller. */
+        /** A disabled router that has confirmed that it has stopped, or that an administrator has dismissed. */
         DISABLED,
         /** It may still serve the identity. */
         UNCONFIRMED;

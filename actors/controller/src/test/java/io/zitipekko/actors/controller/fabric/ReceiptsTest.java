@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.fabric;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
@@ -15,6 +16,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.RouterExclusions;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
@@ -24,6 +26,7 @@ import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.InspectRequest;
 import io.zitipekko.transport.control.proto.InspectResponse;
+import io.zitipekko.transport.identity.Fingerprint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +34,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class ReceiptsTest {
     private static final IdentityId ALICE = new IdentityId("alice");
@@ -70,15 +75,18 @@ final class ReceiptsTest {
                     ? "{'index':" + (one.model.view().index() - lag) + ",'timeline':'"
                             + one.model.view().timelineId() + "'}"
                     : "{'identity_connections':{'alice':{'connections':[{'closed':" + closed + "}]}}}";
-            InspectResponse.Builder response = InspectResponse.newBuilder()
-                    .addValues(InspectResponse.InspectValue.newBuilder()
-                            .setName(name)
-                            .setValue(value.replace('\'', '"')));
-            return Optional.of(Message.of(
-                    ControlContentType.INSPECT_RESPONSE,
-                    Headers.EMPTY,
-                    response.build().toByteArray()));
+            return inspected(name, value);
         });
+    }
+
+    private static Optional<Message> inspected(String name, String value) {
+        InspectResponse.Builder response = InspectResponse.newBuilder()
+                .addValues(
+                        InspectResponse.InspectValue.newBuilder().setName(name).setValue(value.replace('\'', '"')));
+        return Optional.of(Message.of(
+                ControlContentType.INSPECT_RESPONSE,
+                Headers.EMPTY,
+                response.build().toByteArray()));
     }
 
     @Test
@@ -111,7 +119,7 @@ final class ReceiptsTest {
                         tuple("d-openziti-behind", State.UNCONFIRMED),
                         tuple("e-openziti-connected", State.UNCONFIRMED),
                         tuple("f-offline", State.UNCONFIRMED),
-                        tuple("g-disabled", State.DISABLED));
+                        tuple("g-disabled", State.UNCONFIRMED));
         assertThat(receipt.routers().get(1).reason()).isEqualTo("its data model is at index 1");
         assertThat(receipt.complete()).isFalse();
     }
@@ -139,6 +147,147 @@ final class ReceiptsTest {
                     .extracting(Node::id, Node::reason)
                     .containsExactly(tuple("one", ""), tuple("two", "it is unreachable"));
         }
+    }
+
+    private enum Exclusion {
+        DISABLED,
+        DELETED,
+        RE_ENROLLED,
+        DISABLED_THEN_DELETED,
+        OTHER_FINGERPRINT;
+
+        void apply(TestFabric at, String id) {
+            EdgeRouter router = at.router(id);
+            switch (this) {
+                case DISABLED -> replace(at, ControlAcceptanceTest.disabled(router));
+                case DELETED -> at.change(Samples.delete(EdgeRouters.TYPE, id));
+                case RE_ENROLLED -> replace(at, ControlAcceptanceTest.unenrolled(router));
+                case DISABLED_THEN_DELETED -> {
+                    DISABLED.apply(at, id);
+                    DELETED.apply(at, id);
+                }
+                case OTHER_FINGERPRINT ->
+                    replace(
+                            at,
+                            router.with()
+                                    .fingerprint(Samples.fingerprint("other"))
+                                    .certPem(null)
+                                    .disabled(true)
+                                    .build());
+            }
+        }
+    }
+
+    private static void replace(TestFabric at, EdgeRouter router) {
+        at.change(Samples.replace(EdgeRouters.TYPE, at.router(router.id().value()), router));
+    }
+
+    private boolean isUnconfirmed(FakeRouter router) {
+        return RouterExclusions.isUnconfirmed(one.model.view(), new RouterId(router.id), Fingerprint.of(router.leaf));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRouterThatWasExcludedWhileCutOffIsUnconfirmedUntilItReachesAnyController(Exclusion exclusion) {
+        FakeRouter router = one.enroll("r1");
+
+        exclusion.apply(one, "r1");
+
+        RevocationReceipt receipt = revoke(Duration.ofMillis(100));
+        assertThat(receipt.routers()).extracting(Node::id, Node::state).contains(tuple("r1", State.UNCONFIRMED));
+        assertThat(receipt.complete()).isFalse();
+        assertThat(isUnconfirmed(router)).isTrue();
+
+        // Like a restarted one, this controller has only the model.
+        try (TestFabric two = new TestFabric(one, cluster.join("two"))) {
+            two.connect(router);
+
+            await().until(() -> !isUnconfirmed(router));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "OTHER_FINGERPRINT", mode = EnumSource.Mode.EXCLUDE)
+    void aConnectedRouterConfirmsItsExclusion(Exclusion exclusion) {
+        FakeRouter router = one.connect("r1");
+
+        exclusion.apply(one, "r1");
+
+        await().until(() -> !isUnconfirmed(router));
+        assertThat(revoke(LONG).complete()).isTrue();
+    }
+
+    @Test
+    void aRouterThatKeepsACircuitOrDoesNotAnswerIsAskedAgain() {
+        FakeRouter busy = one.connect("busy");
+        busy.channel().onRequest(request -> inspected("router-circuits", "{'circuits':{'c1':{}}}"));
+        FakeRouter silent = one.enroll("silent");
+        silent.revision = CapabilityLevel.CURRENT.appendTo("ziti-pekko");
+        silent.connect();
+
+        Exclusion.DELETED.apply(one, "busy");
+        Exclusion.DELETED.apply(one, "silent");
+
+        await().atMost(LONG)
+                .until(() -> busy.channel().isClosed() && silent.channel().isClosed());
+        assertThat(revoke(Duration.ofMillis(100)).routers())
+                .extracting(Node::state)
+                .containsExactly(State.UNCONFIRMED, State.UNCONFIRMED);
+
+        one.clock.advance(Duration.ofSeconds(31));
+        busy.connect();
+
+        await().until(() -> !isUnconfirmed(busy));
+        assertThat(isUnconfirmed(silent)).isTrue();
+    }
+
+    @Test
+    void aConfirmationCountsOnlyUntilTheRouterIsEnabled() {
+        FakeRouter router = one.enroll("r1");
+        Exclusion.DISABLED.apply(one, "r1");
+        Change confirmation = RouterExclusions.settlement(
+                        one.model.view(), new RouterId("r1"), Fingerprint.of(router.leaf))
+                .orElseThrow();
+        one.change(confirmation);
+        assertThat(revoke(LONG).routers()).extracting(Node::state).containsExactly(State.DISABLED);
+
+        replace(one, one.router("r1").withDisabled(false));
+
+        assertThatThrownBy(() -> one.change(confirmation)).hasMessageContaining("no longer disabled");
+        Exclusion.DISABLED.apply(one, "r1");
+        assertThat(isUnconfirmed(router)).isTrue();
+    }
+
+    @Test
+    void aNewEnrollmentDoesNotSpeakForTheOldOneAndARenewalExcludesNothing() {
+        FakeRouter old = one.enroll("r1");
+        Exclusion.RE_ENROLLED.apply(one, "r1");
+
+        for (String certificate : List.of("enrolled", "renewed")) {
+            replace(
+                    one,
+                    one.router("r1").withCertificate(Samples.fingerprint(certificate), "pem", one.clock.instant()));
+        }
+
+        assertThat(RouterExclusions.unconfirmed(one.model.view()))
+                .extracting(RouterExclusions.Unconfirmed::certificate)
+                .containsExactly(Fingerprint.of(old.leaf));
+        assertThat(revoke(Duration.ofMillis(100)).routers())
+                .extracting(Node::id)
+                .containsExactly("r1", "r1");
+    }
+
+    @Test
+    void anOlderControllerIsSentNoExclusion() {
+        one.change(new Change.Put<>(
+                Controllers.TYPE,
+                Samples.controller("two").withVersion(CapabilityLevel.EXTENDED.appendTo("0.2.0")),
+                null));
+        one.enroll("r1");
+
+        Exclusion.DELETED.apply(one, "r1");
+
+        assertThat(one.model.view().count(RouterExclusions.TYPE)).isZero();
     }
 
     @Test

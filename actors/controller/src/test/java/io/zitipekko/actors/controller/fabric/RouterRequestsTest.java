@@ -15,6 +15,7 @@ import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.RouterExclusions;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
@@ -184,6 +185,7 @@ class RouterRequestsTest {
         await().until(() -> router.channel().isClosed());
         assertThat(network.model.view().get(EdgeRouters.TYPE, new RouterId("r1")))
                 .isEmpty();
+        await().until(() -> RouterExclusions.unconfirmed(network.model.view()).isEmpty());
     }
 
     @Test

@@ -40,6 +40,10 @@ public final class Controllers {
                 .isPresent();
     }
 
+    public static boolean allHave(Entities entities, CapabilityLevel level) {
+        return entities.all(TYPE).stream().allMatch(controller -> controller.has(level));
+    }
+
     /** All controllers and routers read these certificates. An unreadable one would stop the model's way to routers. */
     private static void check(Controller.SigningCertificate certificate) {
         Fingerprint actual;

@@ -111,14 +111,19 @@ public final class EdgeRouters {
 
         @Override
         public List<Change> onPut(EdgeRouter router, @Nullable EdgeRouter before, Entities entities) {
-            return router.tunnelerEnabled()
-                    ? RouterTwin.present(router, entities)
-                    : RouterTwin.absent(router, entities);
+            List<Change> changes = new ArrayList<>(RouterExclusions.following(before, router, entities));
+            changes.addAll(
+                    router.tunnelerEnabled()
+                            ? RouterTwin.present(router, entities)
+                            : RouterTwin.absent(router, entities));
+            return changes;
         }
 
         @Override
         public List<Change> onDelete(EdgeRouter router, Entities entities) {
-            return RouterTwin.absent(router, entities);
+            List<Change> changes = new ArrayList<>(RouterTwin.absent(router, entities));
+            changes.addAll(RouterExclusions.following(router, null, entities));
+            return changes;
         }
     }
 }

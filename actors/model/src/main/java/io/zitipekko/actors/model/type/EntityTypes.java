@@ -40,6 +40,7 @@ public final class EntityTypes {
             Revocations.TYPE,
             Controllers.TYPE,
             RemovedControllers.TYPE,
+            RouterExclusions.TYPE,
             EnrollmentKeys.TYPE,
             StrictModes.TYPE);
 

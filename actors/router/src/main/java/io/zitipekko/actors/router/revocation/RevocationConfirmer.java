@@ -30,6 +30,8 @@ import java.util.function.Supplier;
  * Answers a controller that wants a receipt (message 50106): once the data model has the change, and the identity has no
  * channel and no circuit here. Its own revocation does not wait for this request.
  *
+ * <p>Also confirms that this router has stopped, after it was disabled, deleted or re-enrolled (message 50140).
+ *
  * @param model empty if this router follows no data model, and so admits no identity
  * @param follow gets controllers that have changes which the model has lacked for a while
  */
@@ -45,12 +47,29 @@ public record RevocationConfirmer(
     private static final Duration FROM_ANY_CONTROLLER = Duration.ofMillis(2500);
 
     public void connect(ControlMessages messages) {
-        messages.on(ControlContentType.CONFIRM_REVOCATION, (from, request) -> confirm(from.controller(), request)
-                .thenAccept(obstacle -> from.channel()
-                        .reply(
-                                Lane.DEFAULT,
-                                request,
-                                obstacle.map(Results::failure).orElseGet(() -> Results.success("")))));
+        messages.on(
+                ControlContentType.CONFIRM_REVOCATION,
+                (from, request) -> reply(from, request, confirm(from.controller(), request)));
+        messages.on(
+                ControlContentType.CONFIRM_EXCLUSION,
+                (from, request) -> reply(from, request, new Deadline(FROM_OWN_CONTROLLER, executor).poll(this::stop)));
+    }
+
+    private static void reply(ControlMessages.From from, Message request, CompletionStage<Optional<String>> outcome) {
+        outcome.thenAccept(obstacle -> from.channel()
+                .reply(Lane.DEFAULT, request, obstacle.map(Results::failure).orElseGet(() -> Results.success(""))));
+    }
+
+    /** The edge side closes its channels itself. Other circuits would stay, because no controller unroutes them any more. */
+    private Optional<String> stop() {
+        if (model.filter(own -> !own.isOwnerDisabled()).isPresent()) {
+            return Optional.of("its data model says that it is enabled");
+        }
+        if (edge.filter(side -> !side.channels().isEmpty()).isPresent()) {
+            return Optional.of("its channels are still closing");
+        }
+        forwarder.abort(tags -> true);
+        return Optional.empty();
     }
 
     private CompletionStage<Optional<String>> confirm(ControllerId controller, Message request) {

@@ -82,7 +82,7 @@ public final class RevokeCommand implements Callable<Integer> {
                 case "inspected" ->
                     others.add(name + ": cannot confirm (OpenZiti or an older release), but inspection shows that it"
                             + " has the change and that the identity is not connected");
-                case "disabled" -> others.add(name + ": not asked, because it is disabled");
+                case "disabled" -> others.add(name + ": disabled, and has stopped or was dismissed");
                 default ->
                     others.add(name + ": UNCONFIRMED, " + node.path("reason").asText());
             }

@@ -23,7 +23,6 @@ import io.zitipekko.transport.channel.message.Capabilities;
 import io.zitipekko.transport.channel.message.ChannelHeaders;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.channel.message.VersionInfo;
-import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.proto.CtrlChanListeners;
 import io.zitipekko.transport.control.proto.Listeners;
@@ -160,7 +159,13 @@ public final class ControlAcceptor implements ChannelAcceptor {
         }
         if (refusal.isPresent()) {
             return opensChannel(headers)
-                            && state.routers().revoked().isDue(id, identity.fingerprint(), record(id), state.now())
+                            && state.routers()
+                                    .revoked()
+                                    .isDue(
+                                            id,
+                                            identity.fingerprint(),
+                                            state.model().view(),
+                                            state.now())
                     ? new HelloAnswer.Accept("dismissed " + identity.fingerprint(), resultHeaders())
                     : new HelloAnswer.Drop(refusal.get());
         }
@@ -216,7 +221,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
         Optional<String> refusal = refusal(router.id(), router.peer());
         if (refusal.isPresent()) {
             state.routers().revoked().add(router.id(), router.peer().fingerprint(), state.now());
-            router.dismiss(ControlContentType.DATA_STATE_CHANGE_SET, Routers.disabled(router.id()), refusal.get());
+            new Exclusions(state.model()).tell(router, router.peer().fingerprint(), refusal.get());
             return new Refused();
         }
 

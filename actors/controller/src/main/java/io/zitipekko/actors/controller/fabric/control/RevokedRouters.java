@@ -1,13 +1,14 @@
 package io.zitipekko.actors.controller.fabric.control;
 
-import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.RouterExclusions;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,9 @@ final class RevokedRouters {
     private static final int MOST = 10_000;
     /** The message may be lost. */
     private static final Duration TELL_AGAIN_AFTER = Duration.ofMinutes(10);
+
+    /** Receipts are incomplete meanwhile. */
+    private static final Duration ASK_AGAIN_AFTER = Duration.ofSeconds(30);
 
     /** @param told null if the router has not been told */
     private record Dismissed(Fingerprint certificate, @Nullable Instant told) {}
@@ -41,15 +45,21 @@ final class RevokedRouters {
      * Whether the router must still be told.
      *
      * @param shown the certificate with which it connects
-     * @param record its record; a disabled router is also known after a restart of this controller
+     * @param view knows disabled and unconfirmed routers, also after a restart of this controller
      */
-    synchronized boolean isDue(RouterId router, Fingerprint shown, Optional<EdgeRouter> record, Instant now) {
+    synchronized boolean isDue(RouterId router, Fingerprint shown, ModelView view, Instant now) {
+        boolean unconfirmed = RouterExclusions.isUnconfirmed(view, router, shown);
         Dismissed dismissed = known.get(router);
         if (dismissed == null || !dismissed.certificate().equals(shown)) {
-            return record.filter(r -> r.disabled() && shown.equals(r.fingerprint()))
-                    .isPresent();
+            return unconfirmed
+                    || view.get(EdgeRouters.TYPE, router)
+                            .filter(r -> r.disabled() && shown.equals(r.fingerprint()))
+                            .isPresent();
         }
         return dismissed.told() == null
-                || dismissed.told().plus(TELL_AGAIN_AFTER).isBefore(now);
+                || dismissed
+                        .told()
+                        .plus(unconfirmed ? ASK_AGAIN_AFTER : TELL_AGAIN_AFTER)
+                        .isBefore(now);
     }
 }

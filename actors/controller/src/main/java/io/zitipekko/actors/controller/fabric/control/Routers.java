@@ -175,9 +175,15 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
         tellOthers(router.id(), healthy(router));
         parts.links().tell(new Links.Connected(router.id()));
         parts.circuits().tell(new Circuits.RouterConnected(router));
-        if (!isEnrolled(router.id(), router.peer().fingerprint())) {
-            // The router lost its right after its hello.
-            router.close("router " + router.id() + " is disabled, deleted or not enrolled");
+        if (!router.isDismissed() && !isEnrolled(router.id(), router.peer().fingerprint())) {
+            // The router lost its right after its hello, unless it has only renewed its certificate.
+            String reason = "router " + router.id() + " is disabled, deleted or not enrolled";
+            if (state.trusts(router.id())) {
+                router.close(reason);
+            } else {
+                state.routers().unregister(router);
+                new Exclusions(state.model()).tell(router, router.peer().fingerprint(), reason);
+            }
         }
         return this;
     }
@@ -383,10 +389,11 @@ public final class Routers extends AbstractBehavior<Routers.Command> {
             // This is the last message. A correct router then also disconnects its SDKs, which no controller can
             // request later.
             state.routers().unregister(router);
-            router.dismiss(
-                    ControlContentType.DATA_STATE_CHANGE_SET,
-                    disabled(id),
-                    now.isEmpty() ? "router deleted" : "router disabled or no longer enrolled");
+            new Exclusions(state.model())
+                    .tell(
+                            router,
+                            withdrawn,
+                            now.isEmpty() ? "router deleted" : "router disabled or no longer enrolled");
         });
     }
 

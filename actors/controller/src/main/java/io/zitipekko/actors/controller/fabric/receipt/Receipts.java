@@ -18,14 +18,19 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.RouterExclusions;
+import io.zitipekko.actors.model.type.RouterExclusions.Unconfirmed;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -38,6 +43,8 @@ import java.util.stream.Stream;
  * this: if the controller dies meanwhile, only the receipt is lost. Thread-safe.
  */
 public final class Receipts {
+    private static final Duration EXCLUSION_CONFIRMED_WITHIN = Duration.ofSeconds(1);
+
     private final Model model;
     private final FabricDirectory fabric;
     private final ControllerConfirmations controllers;
@@ -76,13 +83,19 @@ public final class Receipts {
         ModelView view = model.view();
         RouterConfirmations asking = new RouterConfirmations(fabric, view, identity, circuits.keySet(), deadline);
         CompletionStage<List<Node>> routers = all(view.all(EdgeRouters.TYPE).stream()
-                .filter(router -> router.fingerprint() != null)
-                .sorted(Comparator.comparing(EdgeRouter::name))
-                .map(asking::of));
+                        .filter(EdgeRouter::trusted)
+                        .map(asking::of))
+                .thenCombine(excluded(view, deadline), (enabled, excluded) -> Stream.concat(
+                                enabled.stream(), excluded.stream())
+                        .sorted(Comparator.comparing(Node::name))
+                        .toList());
         return routers.thenCombineAsync(
                 all(controllers.of(view.index(), deadline)),
                 (ofRouters, ofControllers) -> {
-                    Map<String, State> states = ofRouters.stream().collect(Collectors.toMap(Node::id, Node::state));
+                    // A re-enrolled router may be listed twice. Known circuits belong to its present certificate, which
+                    // comes first.
+                    Map<String, State> states = ofRouters.stream()
+                            .collect(Collectors.toMap(Node::id, Node::state, (present, former) -> present));
                     List<Connection> connections = circuits.values().stream()
                             .map(circuit -> connection(view, identity, circuit, states))
                             .sorted(Comparator.comparing(Connection::service).thenComparing(Connection::peer))
@@ -90,6 +103,46 @@ public final class Receipts {
                     return new RevocationReceipt(view.index(), connections, ofRouters, ofControllers);
                 },
                 deadline.executor());
+    }
+
+    /** The routers that are not asked because they may not connect. One that was just excluded gets a moment to confirm. */
+    private CompletionStage<List<Node>> excluded(ModelView view, Deadline deadline) {
+        Duration patience = Collections.min(List.of(EXCLUSION_CONFIRMED_WITHIN, deadline.left()));
+        List<Unconfirmed> before = RouterExclusions.unconfirmed(view);
+        return new Deadline(patience, deadline.executor())
+                .poll(() -> open(before).findFirst().map(Unconfirmed::name))
+                .thenApply(waited -> {
+                    List<Unconfirmed> open = open(before).toList();
+                    Set<Fingerprint> certificates =
+                            open.stream().map(Unconfirmed::certificate).collect(Collectors.toSet());
+                    Stream<Node> stopped = view.all(EdgeRouters.TYPE).stream()
+                            .filter(router -> router.disabled()
+                                    && router.fingerprint() != null
+                                    && !certificates.contains(router.fingerprint()))
+                            .map(router -> new Node(router.id().value(), router.name(), State.DISABLED, ""));
+                    return Stream.concat(stopped, open.stream().map(Receipts::node))
+                            .toList();
+                });
+    }
+
+    /** Those that have not confirmed since. One that is enabled again has not either. */
+    private Stream<Unconfirmed> open(List<Unconfirmed> before) {
+        ModelView now = model.view();
+        return before.stream()
+                .filter(each -> RouterExclusions.isUnconfirmed(now, each.router(), each.certificate())
+                        || now.get(EdgeRouters.TYPE, each.router())
+                                .filter(router ->
+                                        router.trusted() && each.certificate().equals(router.fingerprint()))
+                                .isPresent());
+    }
+
+    private static Node node(Unconfirmed router) {
+        return new Node(
+                router.router().value(),
+                router.name(),
+                State.UNCONFIRMED,
+                "it was " + router.cause()
+                        + ", but may still have circuits: if you know that it has stopped, run 'edge dismiss'");
     }
 
     private static CompletionStage<List<Node>> all(Stream<CompletionStage<Node>> asked) {

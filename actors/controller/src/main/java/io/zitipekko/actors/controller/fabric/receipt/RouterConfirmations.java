@@ -44,11 +44,9 @@ record RouterConfirmations(
     /** Never fails. */
     CompletionStage<Node> of(EdgeRouter router) {
         Optional<RouterStatus> status = fabric.router(router.id());
-        if (router.disabled() || status.isEmpty()) {
+        if (status.isEmpty()) {
             return CompletableFuture.completedFuture(
-                    router.disabled()
-                            ? node(router, State.DISABLED, "")
-                            : node(router, State.UNCONFIRMED, "it is not connected to any reachable controller"));
+                    node(router, State.UNCONFIRMED, "it is not connected to any reachable controller"));
         }
         boolean confirms =
                 CapabilityLevel.EXTENDED.isReachedBy(status.get().version().revision());

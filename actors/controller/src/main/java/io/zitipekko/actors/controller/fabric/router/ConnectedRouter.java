@@ -21,9 +21,7 @@ import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * (protocol/03 section 16, S4). Any thread may send.
  */
 public final class ConnectedRouter {
-    private static final long READS_WITHIN_MILLIS = 250;
 
     /** What a router has said about its own {@code maxStaleness}. */
     public enum Lease {
@@ -164,20 +161,11 @@ public final class ConnectedRouter {
         channel.close(reason);
     }
 
-    /**
-     * Ends the router's authority at once. Sends it a last message, ignores its own messages, and closes the channel
-     * after a short time. If one of the channel's connections closed before the router had read the last message on
-     * another, the router might miss it.
-     */
-    public void dismiss(int contentType, MessageLite lastWord, String reason) {
+    /** Ends the router's authority at once: sends it a last message, and ignores all but its answers. The caller closes the channel. */
+    public void dismiss(int contentType, MessageLite lastWord) {
         dismissed = true;
         // Bypass the check in send. No later message may undo this one, such as the removal of the router's record.
-        if (!channel.send(Lane.HIGH, Message.of(contentType, Headers.EMPTY, lastWord.toByteArray()))) {
-            close(reason);
-            return;
-        }
-        CompletableFuture.delayedExecutor(READS_WITHIN_MILLIS, TimeUnit.MILLISECONDS)
-                .execute(() -> close(reason));
+        channel.send(Lane.HIGH, Message.of(contentType, Headers.EMPTY, lastWord.toByteArray()));
     }
 
     /** Whether the router has lost its authority. */

@@ -161,9 +161,7 @@ public record StoredApiSessions(
         ModelView view = model.view();
         return !request.forManagement()
                 && (StrictModes.isOn(view)
-                        || !request.sdkInfo().isEmpty()
-                                && view.all(Controllers.TYPE).stream()
-                                        .allMatch(controller -> controller.has(CapabilityLevel.GUARDED)));
+                        || !request.sdkInfo().isEmpty() && Controllers.allHave(view, CapabilityLevel.GUARDED));
     }
 
     /**

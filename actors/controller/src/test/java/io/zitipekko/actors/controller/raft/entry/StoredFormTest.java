@@ -16,9 +16,12 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
+import io.zitipekko.actors.model.entity.RouterExclusion;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.id.RouterExclusionId;
+import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
@@ -35,6 +38,7 @@ import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
 import io.zitipekko.actors.model.type.Revocations;
+import io.zitipekko.actors.model.type.RouterExclusions;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.actors.model.writer.BuiltIns;
@@ -101,6 +105,14 @@ class StoredFormTest {
                         put(ExternalJwtSigners.TYPE, signer("j1", "provider")),
                         put(Mfas.TYPE, mfa("m1", "i1")),
                         put(Revocations.TYPE, revocation("i1")),
+                        put(
+                                RouterExclusions.TYPE,
+                                new RouterExclusion(
+                                        new RouterExclusionId("0".repeat(40)),
+                                        Entity.Meta.created(Instant.EPOCH, Map.of()),
+                                        new RouterId("r9"),
+                                        "gone",
+                                        false)),
                         put(Controllers.TYPE, controller("c1")),
                         put(RemovedControllers.TYPE, removedController("c2")),
                         StrictModes.on(Instant.EPOCH),
@@ -156,6 +168,7 @@ class StoredFormTest {
                         "external-jwt-signers",
                         "mfas",
                         "revocations",
+                        "router-exclusions",
                         "controllers",
                         "removed-controllers",
                         "strict-modes",

@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.event.AlertEvent;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.fabric.control.ControlContext;
 import io.zitipekko.actors.controller.fabric.control.ControllerList;
+import io.zitipekko.actors.controller.fabric.control.Exclusions;
 import io.zitipekko.actors.controller.fabric.control.Routers;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.controller.status.RouterStatus;
@@ -127,6 +128,9 @@ public record RouterRequests(ControlContext state, ActorRef<Routers.Command> rou
                                 "router", router.id().value(), self.get().name(), router.source("decommission"))))
                 .whenComplete((commit, failure) -> {
                     if (failure == null) {
+                        // It stops by itself, perhaps before it could confirm that.
+                        Optional.ofNullable(self.get().fingerprint())
+                                .ifPresent(certificate -> new Exclusions(state.model()).settle(router, certificate));
                         router.close("decommissioned");
                     } else {
                         router.reply(message, Results.failure(String.valueOf(failure.getMessage())));

@@ -1,0 +1,56 @@
+package io.zitipekko.api.management.router;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.RouterExclusions;
+import io.zitipekko.api.entity.Lists;
+import io.zitipekko.api.http.ApiHandler;
+import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.http.answer.ApiResponse;
+import io.zitipekko.api.http.caller.Access;
+import io.zitipekko.api.management.entity.ManagementContext;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The excluded routers that keep receipts incomplete. OpenZiti has no such operations. */
+public record UnconfirmedRouters(ManagementContext context) {
+    private static final String COLLECTION = "unconfirmed-routers";
+
+    public void addTo(ApiRoutes.Builder routes) {
+        routes.get(COLLECTION, Access.permission("router", Access.Action.READ), ApiHandler.direct(this::list))
+                .delete(COLLECTION + "/{id}", Access.ADMIN, this::dismiss);
+    }
+
+    private ApiResponse list(RequestContext request) {
+        ArrayNode out = Json.array();
+        RouterExclusions.unconfirmed(context.model().view()).forEach(each -> out.addObject()
+                .put("id", each.router().value())
+                .put("name", each.name())
+                .put("cause", each.cause())
+                .put("fingerprint", each.certificate().hex()));
+        return Lists.whole(out);
+    }
+
+    /** Covers all excluded certificates of the router. */
+    private CompletionStage<ApiResponse> dismiss(RequestContext request) {
+        RouterId id = request.id("id", RouterId::new);
+        if (settlements(context.model().view(), id).isEmpty()) {
+            throw ApiErrors.notFound("no unconfirmed router has the id '" + id + "'");
+        }
+        return context.writes()
+                .derived(request.author(), view -> settlements(view, id))
+                .thenApply(done -> ApiResponse.empty());
+    }
+
+    private static List<Change> settlements(ModelView view, RouterId id) {
+        return RouterExclusions.unconfirmed(view).stream()
+                .filter(each -> each.router().equals(id))
+                .flatMap(each -> RouterExclusions.settlement(view, id, each.certificate()).stream())
+                .toList();
+    }
+}

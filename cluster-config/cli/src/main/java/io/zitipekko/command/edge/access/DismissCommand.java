@@ -1,0 +1,85 @@
+package io.zitipekko.command.edge.access;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Launcher;
+import io.zitipekko.command.Table;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementClient;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code edge dismiss}: takes excluded routers that will never confirm out of the receipts. */
+@Command(
+        name = "dismiss",
+        description =
+                "Declare that disabled, deleted or re-enrolled routers have stopped, so that receipts no longer wait for them."
+                        + " Without arguments, list them.")
+public final class DismissCommand implements Runnable {
+    private static final String COLLECTION = "unconfirmed-routers";
+
+    @Parameters(paramLabel = "ROUTER", description = "Name or id.")
+    List<String> routers = new ArrayList<>();
+
+    @Option(names = "--all", description = "Dismiss all unconfirmed routers.")
+    boolean all;
+
+    @Override
+    public void run() {
+        if (all && !routers.isEmpty()) {
+            throw new CommandFailure("pass either --all or routers");
+        }
+        ManagementClient client = SavedLogin.load().client();
+        JsonNode unconfirmed = client.get(COLLECTION);
+        if (routers.isEmpty() && unconfirmed.isEmpty()) {
+            System.out.println("No excluded router is unconfirmed.");
+        } else if (routers.isEmpty() && !all) {
+            Table table = new Table("NAME", "ID", "CAUSE");
+            unconfirmed.forEach(each -> table.add(
+                    each.path("name").asText(),
+                    each.path("id").asText(),
+                    each.path("cause").asText()));
+            table.print(System.out);
+        } else {
+            Map<String, String> names = new LinkedHashMap<>();
+            unconfirmed.forEach(each ->
+                    names.put(each.path("id").asText(), each.path("name").asText()));
+            List<String> ids = all
+                    ? List.copyOf(names.keySet())
+                    : routers.stream()
+                            .map(named -> idOf(named, names))
+                            .distinct()
+                            .toList();
+            for (String id : ids) {
+                // It may have confirmed meanwhile.
+                client.deleteIfPresent(COLLECTION, id);
+                System.out.println(TerminalText.line("dismissed router '" + names.get(id) + "'"));
+            }
+        }
+    }
+
+    /** Several deleted routers may have had one name. */
+    private static String idOf(String named, Map<String, String> names) {
+        List<String> ids = names.entrySet().stream()
+                .filter(each -> List.of(
+                                each.getKey(), each.getValue(), "id:" + each.getKey(), "name:" + each.getValue())
+                        .contains(named))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (ids.isEmpty()) {
+            throw new CommandFailure("no disabled, deleted or re-enrolled router '" + named + "' is unconfirmed: see '"
+                    + Launcher.typed() + " edge dismiss'. If it is only offline, disable or delete it first");
+        }
+        if (ids.size() > 1) {
+            throw new CommandFailure("several unconfirmed routers are named '" + named + "': choose by id ("
+                    + String.join(", ", ids) + ")");
+        }
+        return ids.get(0);
+    }
+}
