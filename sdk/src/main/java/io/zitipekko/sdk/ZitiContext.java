@@ -35,6 +35,7 @@ import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.TrustAnchors;
+import io.zitipekko.transport.pkcs11.Pkcs11Exception;
 import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
@@ -352,8 +353,8 @@ public final class ZitiContext {
      * limit. The log has the reason for each wait. Use this method in applications that start together with their
      * machine. Cancel the {@link CompletionStage#toCompletableFuture future} to end the attempts.
      *
-     * @return the context after the log-in. Fails when a controller refuses the identity, or when the identity has no
-     *     certificate
+     * @return the context after the log-in. Fails when a controller refuses the identity, when the identity has no
+     *     certificate, or when its PKCS #11 token refuses the PIN
      */
     public static CompletionStage<ZitiContext> connectWhenReachable(
             ClassicActorSystemProvider system, ZitiIdentityFile identity, ZitiOptions options) {
@@ -425,7 +426,7 @@ public final class ZitiContext {
             Throwable cause = ZitiException.unwrapped(failure);
             boolean refused = cause instanceof LoginException
                     || (cause.getCause() instanceof ApiException refusal && !refusal.isUnableToServe());
-            if (refused || cause instanceof IllegalArgumentException) {
+            if (refused || cause instanceof IllegalArgumentException || Pkcs11Exception.isOfLogin(cause)) {
                 connected.completeExceptionally(cause);
                 return;
             }

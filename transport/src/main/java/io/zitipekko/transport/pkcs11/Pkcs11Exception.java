@@ -1,8 +1,6 @@
 package io.zitipekko.transport.pkcs11;
 
 import java.security.ProviderException;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** A token or its URL cannot be used. The message names the cause and the remedy, and never the PIN. */
 public final class Pkcs11Exception extends ProviderException {
@@ -19,18 +17,18 @@ public final class Pkcs11Exception extends ProviderException {
         this.ofLogin = ofLogin;
     }
 
-    /** The failure of a token among this failure and its causes. */
-    public static Optional<Pkcs11Exception> in(@Nullable Throwable failure) {
+    /** Whether a failure comes from the login at a token, such as by a wrong PIN. Retrying cannot help then. */
+    public static boolean isOfLogin(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof Pkcs11Exception own) {
-                return Optional.of(own);
+                return own.ofLogin;
             }
         }
-        return Optional.empty();
+        return false;
     }
 
     /** Whether the login failed. Another attempt could bring the token closer to its lockout. */
-    public boolean isOfLogin() {
+    boolean isOfLogin() {
         return ofLogin;
     }
 }

@@ -30,9 +30,7 @@ public final class ServiceManager {
     /** The exit code of a failed command. A restart cannot repair a faulty config file or a wrong PIN, so a unit then ends as failed. */
     public static int exitCodeAfter(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            boolean lasting =
-                    cause instanceof ConfigException || (cause instanceof Pkcs11Exception token && token.isOfLogin());
-            if (lasting && startsAgain()) {
+            if ((cause instanceof ConfigException || Pkcs11Exception.isOfLogin(cause)) && startsAgain()) {
                 return STAY_STOPPED;
             }
         }

@@ -1,6 +1,5 @@
 package io.zitipekko.command.tunnel;
 
-import io.zitipekko.transport.pkcs11.Pkcs11Exception;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -19,30 +18,22 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Serves the identity files in a directory while they are there. It looks every second, which also works for mounted
- * secrets and network file systems. A file that fails is tried again when it changes, or every few seconds if its PKCS #11
- * token is missing. Other changes are ignored, because the SDK itself rewrites a file when it renews its certificate.
+ * secrets and network file systems. A file that fails is tried again when it changes. Other changes are ignored, because
+ * the SDK itself rewrites a file when it renews its certificate.
  */
 final class IdentityDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(IdentityDirectory.class);
 
-    private static final int LOOKS_FOR_TOKEN_EVERY = 5;
-
-    private record Attempt(FileTime written, CompletableFuture<?> login, LogOnce warning) {
-        boolean waitsForToken() {
-            return login.handle((ziti, failure) -> lacksToken(failure)).getNow(false);
-        }
-    }
+    private record Attempt(FileTime written, CompletableFuture<?> login) {}
 
     private final Path directory;
     private final Logins logins;
     private final Map<Path, Attempt> known = new HashMap<>();
-    private int looks;
     private final LogOnce problem = new LogOnce();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "identity-dir");
@@ -79,7 +70,6 @@ final class IdentityDirectory implements AutoCloseable {
                 logins.remove(file);
             }
         }
-        looks++;
         present.forEach(this::serve);
     }
 
@@ -90,24 +80,16 @@ final class IdentityDirectory implements AutoCloseable {
 
     private void serve(Path file, FileTime written) {
         Attempt last = known.get(file);
-        boolean same = last != null && last.written().equals(written);
         if (last != null
-                && (!last.login().isCompletedExceptionally()
-                        || (same && !(looks % LOOKS_FOR_TOKEN_EVERY == 0 && last.waitsForToken())))) {
+                && !(last.login().isCompletedExceptionally() && !last.written().equals(written))) {
             return;
         }
-        LogOnce warning = last != null && same ? last.warning() : new LogOnce();
         CompletionStage<?> login = logins.add(file).whenComplete((ziti, failure) -> {
             if (failure != null && Files.exists(file)) {
-                String until = lacksToken(failure) ? " until its token works: " : " until it changes: ";
-                warning.log(LOG::warn, "skipping " + file + until + Explanation.of(failure));
+                LOG.warn("skipping {} until it changes: {}", file, Explanation.of(failure));
             }
         });
-        known.put(file, new Attempt(written, login.toCompletableFuture(), warning));
-    }
-
-    private static boolean lacksToken(@Nullable Throwable failure) {
-        return Pkcs11Exception.in(failure).filter(token -> !token.isOfLogin()).isPresent();
+        known.put(file, new Attempt(written, login.toCompletableFuture()));
     }
 
     @Override

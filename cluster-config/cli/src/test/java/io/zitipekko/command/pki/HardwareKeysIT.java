@@ -4,6 +4,7 @@ import static io.zitipekko.command.CommandLines.printed;
 import static io.zitipekko.command.CommandLines.refusal;
 import static io.zitipekko.transport.pkcs11.TestToken.PIN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
@@ -25,6 +26,7 @@ import io.zitipekko.sdk.host.BindOptions;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.identity.pem.WholeFile;
 import io.zitipekko.transport.pkcs11.TestToken;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -273,6 +275,23 @@ class HardwareKeysIT {
 
         assertThat(refused(up + token.url("e5", "mistyped"))).contains("only with a new token");
         assertThat(keyIn(up("dave", invite("dave --re-enroll")))).isEqualTo(token.url("e5"));
+    }
+
+    @Test
+    void anApplicationWaitsForItsTokenButNotForAWrongPin() throws Exception {
+        Path file = up("erin", invite("erin") + " --key " + token.url("e6"));
+        String right = Files.readString(file);
+
+        Files.writeString(file, right.replace(PIN, "mistyped"));
+        assertThatThrownBy(() -> done(ZitiContext.connectWhenReachable(applications, file, ZitiOptions.DEFAULTS)))
+                .hasMessageContaining("wrong PIN");
+
+        Files.writeString(file, right.replace(PIN, PIN + "&slot=99"));
+        CompletionStage<ZitiContext> waiting =
+                ZitiContext.connectWhenReachable(applications, file, ZitiOptions.DEFAULTS);
+        await().atMost(PATIENCE).until(() -> SHOWN.toString().matches("(?s).*retrying: .*this slot has no token.*"));
+        WholeFile.replace(file, right);
+        done(done(waiting).close());
     }
 
     @Test
