@@ -2,6 +2,7 @@ package io.zitipekko.command.quickstart;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
+import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.WithoutLogin;
@@ -246,6 +247,9 @@ public final class QuickstartCommand implements Callable<Integer> {
                     : Files.createDirectories(home);
             if (!Files.isWritable(folder)) {
                 throw new CommandFailure("--home " + folder + " is not writable: choose another folder");
+            }
+            if (!home.toString().isEmpty()) {
+                KnownHomes.add(folder);
             }
             return folder;
         } catch (IOException e) {

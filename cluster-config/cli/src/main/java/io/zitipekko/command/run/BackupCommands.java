@@ -1,5 +1,6 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Progress;
 import io.zitipekko.config.ConfigException;
@@ -133,6 +134,7 @@ final class BackupCommands {
         public void run() {
             PrivateKeys keys = decryption.keys();
             Path file = Progress.during("restoring", () -> NetworkRestore.restore(archive, keys, folder));
+            KnownHomes.add(folder);
             System.out.println("restored to " + folder + ". Access that was revoked since the backup is valid again");
             try {
                 if (ControllerConfigReader.read(file).cluster().host().isPresent()) {

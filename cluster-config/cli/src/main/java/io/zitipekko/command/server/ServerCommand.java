@@ -3,6 +3,7 @@ package io.zitipekko.command.server;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.logging.LogOptions;
@@ -94,6 +95,7 @@ public final class ServerCommand implements Callable<Integer> {
         Optional<Runnable> creation = files.exists() ? Optional.empty() : Optional.of(creation(files));
         Closeable lock = files.lock();
         try (lock) {
+            KnownHomes.add(files.folder());
             if (files.exists()) {
                 check(files);
             } else {

@@ -4,6 +4,7 @@ import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.EngineSettings;
 import io.zitipekko.actors.tunneler.intercept.SandboxedCommand;
 import io.zitipekko.actors.tunneler.sandbox.CommandExit;
+import io.zitipekko.actors.tunneler.sandbox.Grants;
 import io.zitipekko.actors.tunneler.sandbox.Job;
 import io.zitipekko.actors.tunneler.sandbox.SignalRelay;
 import io.zitipekko.command.CommandFailure;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +62,31 @@ public final class ExecCommand implements Callable<Integer> {
             description = "File or directory that the command sees as empty, such as ~/.ssh. May be repeated.")
     List<Path> hidden = List.of();
 
+    @Option(
+            names = "--strict",
+            description =
+                    "Also confine files: an empty home, a private /tmp, and the rest read-only but for the working"
+                            + " directory. Of the environment, only PATH, HOME, the user, terminal, locale and TZ are passed.")
+    boolean strict;
+
+    @Option(
+            names = "--read",
+            paramLabel = "PATH",
+            description = "With --strict: a file or directory to show read-only. May be repeated.")
+    List<Path> readable = List.of();
+
+    @Option(
+            names = "--write",
+            paramLabel = "PATH",
+            description = "With --strict: a file, directory or device to show writable. May be repeated.")
+    List<Path> writable = List.of();
+
+    @Option(
+            names = "--env",
+            paramLabel = "NAME[=VALUE]",
+            description = "With --strict: a variable to pass or set. May be repeated.")
+    List<String> variables = List.of();
+
     @Mixin
     CredentialOptions credentials = new CredentialOptions();
 
@@ -81,6 +108,7 @@ public final class ExecCommand implements Callable<Integer> {
     }
 
     private CommandExit run(SignalRelay signals) throws IOException {
+        Optional<Grants> grants = grants();
         if (identity.toString().isEmpty()) {
             identity = UpIdentity.file();
             // The directory may also hold an earlier key.
@@ -89,7 +117,7 @@ public final class ExecCommand implements Callable<Integer> {
         }
         // It renews no certificate, because a replaced file would no longer be hidden.
         var login = Applications.loginOnce(identity, credentials);
-        Job job = new Job(command, hiddenPaths(), Set.of());
+        Job job = new Job(command, hiddenPaths(), Set.of(), grants);
         ActorSystem<Void> system = Applications.newSystem();
         CompletableFuture<ZitiContext> ziti = login.apply(system).toCompletableFuture();
         try (Engine engine = Engine.start(system, EngineSettings.BARE.withIntercepts())) {
@@ -108,13 +136,31 @@ public final class ExecCommand implements Callable<Integer> {
         }
     }
 
-    private List<Path> hiddenPaths() throws IOException {
-        for (Path path : hidden) {
+    private Optional<Grants> grants() {
+        if (!strict && !(readable.isEmpty() && writable.isEmpty() && variables.isEmpty())) {
+            throw new CommandFailure(
+                    "--read, --write and --env need --strict: without it, the command has all of them");
+        }
+        requireExisting("--read", readable);
+        requireExisting("--write", writable);
+        if (variables.stream().anyMatch(variable -> variable.isEmpty() || variable.startsWith("="))) {
+            throw new CommandFailure("--env has no name (expected: NAME or NAME=VALUE)");
+        }
+        return strict ? Optional.of(new Grants(readable, writable, variables)) : Optional.empty();
+    }
+
+    private static void requireExisting(String option, List<Path> paths) {
+        for (Path path : paths) {
             if (!Files.exists(path)) {
-                throw new CommandFailure("--hide " + path + " does not exist");
+                throw new CommandFailure(option + " " + path + " does not exist");
             }
         }
+    }
+
+    private List<Path> hiddenPaths() throws IOException {
+        requireExisting("--hide", hidden);
         List<Path> secrets = new ArrayList<>(List.of(identity, SavedLogin.folder()));
+        secrets.addAll(OwnSecrets.find(Path.of(""), System.getenv()));
         credentials.tokenFile().ifPresent(secrets::add);
         // A pipe has been read to its end.
         if (Files.isRegularFile(identity)) {

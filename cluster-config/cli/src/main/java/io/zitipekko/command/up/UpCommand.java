@@ -4,6 +4,7 @@ import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.KeyOption;
+import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.logging.LogOptions;
@@ -139,6 +140,9 @@ public final class UpCommand implements Callable<Integer> {
         try (lock) {
             home.noteProcess();
             AllowList allowed = new StoredLimits(home.folder()).update(given, notStrict);
+            if (folder != null) {
+                KnownHomes.add(home.folder());
+            }
             if (forRouter) {
                 UpRouter router = new UpRouter(home, advertised);
                 if (token.isPresent() && !(home.hasUsed(token.get()) && router.isEnrolled())) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandLines;
+import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.quickstart.VerifiedExchange;
 import io.zitipekko.node.LocalSystem;
@@ -293,6 +294,11 @@ class ServerIT {
         assertThat(home.resolve("controller.yml")).hasContent(config);
         assertThat(mode(archive)).isEqualTo("rw-------");
         assertThat(home.resolve("pki/root-ca/keys")).doesNotExist();
+        assertThat(KnownHomes.in(folder))
+                .as("the homes that exec hides")
+                .containsAll(Stream.of("net", "db1", "whole")
+                        .map(folder.toRealPath()::resolve)
+                        .toList());
         up("after the restore", invite("carol"));
         assertThat(mode(folder.resolve("whole/pki/root-ca/keys/root-ca.key"))).isEqualTo("rw-------");
         assertThat(refusal("controller", "restore", archive.toString(), home.toString()))

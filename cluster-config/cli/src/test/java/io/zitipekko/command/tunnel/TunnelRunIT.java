@@ -356,7 +356,7 @@ final class TunnelRunIT {
                   curl -ks -m 20 $other && echo reached $other
                 done
                 echo "names: $(dig +short outside.example)."
-                echo "secrets: $(cat %s/job.json; ls $ZITI_CONFIG_DIR)."
+                echo "secrets: $(cat %s/job.json; ls $ZITI_CONFIG_DIR; ls %2$s/net)."
                 trap 'exit 42' TERM
                 echo waiting; while :; do read -r -t 0.1 || :; done
                 """
@@ -374,6 +374,23 @@ final class TunnelRunIT {
                 .contains("no service intercepts tcp:172.16.0.1:8000", "names: .", "secrets: .")
                 .doesNotContain("reached");
         assertThat(result.exitCode()).isEqualTo(42);
+    }
+
+    @Test
+    void execStrictReachesItsServiceAndGetsOnlyWhatItWasGiven() {
+        curl(laptop, "apps.test:8000");
+        laptop.run("cd " + folder
+                + "; mkdir job-home job-work job-out; echo secret >job-home/key; echo given >job-home/a");
+        List<String> command = new ArrayList<>(List.of(AS_USER.split(" ")));
+        command.addAll(List.of("env", "-C", folder + "/job-work", "HOME=" + folder + "/job-home", "A=1", "B=2"));
+        command.addAll(java(Main.class, "exec", "-i", "../job.json", "--strict", "--env", "A"));
+        command.addAll(List.of("--read", "../job-home/a", "--write", "../job-out", "bash", "-c"));
+        command.add("echo $(curl -sS -m 20 apps.test:8000) $A$B $(cat ~/*) >../job-out/result");
+
+        Running.Result result = laptop.start(command).finish();
+
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        assertThat(folder.resolve("job-out/result")).hasContent("172.16.0.1 to 172.16.0.1 8000 1 given");
     }
 
     @Test

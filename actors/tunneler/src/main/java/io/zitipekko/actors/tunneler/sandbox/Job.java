@@ -2,6 +2,7 @@ package io.zitipekko.actors.tunneler.sandbox;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -11,8 +12,9 @@ import java.util.Set;
  * @param hiddenPaths existing files and folders, which appear empty. A rename from outside would uncover a hidden file, so the
  *     SDK neither renews nor updates it while the command runs. Other programs must leave it alone too
  * @param hiddenVariables environment variables that the command does not get
+ * @param strict what it gets if its files and variables are confined too
  */
-public record Job(List<String> command, List<Path> hiddenPaths, Set<String> hiddenVariables) {
+public record Job(List<String> command, List<Path> hiddenPaths, Set<String> hiddenVariables, Optional<Grants> strict) {
     public Job {
         command = List.copyOf(command);
         hiddenPaths = List.copyOf(hiddenPaths);

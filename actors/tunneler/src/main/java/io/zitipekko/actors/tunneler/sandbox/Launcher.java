@@ -14,6 +14,7 @@ import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -75,9 +76,11 @@ final class Launcher implements AutoCloseable {
     Plan plan(Job job, Path folder) throws IOException {
         Map<Path, String> standIns = StandIns.of(OwnProcess.user() == 0);
         Caller caller = Caller.ofThisProcess();
+        Path workingDirectory = Path.of("/proc/self/cwd").toRealPath();
+        List<Path> hidden = hidden(job, workingDirectory);
         List<Integer> descriptors = new ArrayList<>();
         for (int descriptor : caller.descriptors()) {
-            if (descriptor <= 2 || !uncovers(Path.of("/proc/self/fd/" + descriptor), job)) {
+            if (descriptor <= 2 || !uncovers(Path.of("/proc/self/fd/" + descriptor), hidden)) {
                 descriptors.add(descriptor);
             }
         }
@@ -88,7 +91,8 @@ final class Launcher implements AutoCloseable {
                 users.capabilities(),
                 new Caller(caller.blocked(), caller.ignored(), caller.openFiles(), descriptors),
                 standIns.keySet().stream().map(Path::toString).toList(),
-                hidden(job));
+                hidden.stream().map(Path::toString).toList(),
+                job.strict().isPresent() ? job.strict().get().layers(workingDirectory, hidden) : List.of());
         int index = 0;
         for (String content : standIns.values()) {
             Path file = Files.writeString(plan.standIn(index++), content, ISO_8859_1);
@@ -98,9 +102,9 @@ final class Launcher implements AutoCloseable {
     }
 
     /** From a directory that was opened outside, all paths lead past the sandbox's mounts. */
-    private static boolean uncovers(Path descriptor, Job job) throws IOException {
-        for (Path hidden : job.hiddenPaths()) {
-            if (Files.isSameFile(descriptor, hidden)) {
+    private static boolean uncovers(Path descriptor, List<Path> hiddenPaths) throws IOException {
+        for (Path hidden : hiddenPaths) {
+            if (Files.exists(hidden) && Files.isSameFile(descriptor, hidden)) {
                 return true;
             }
         }
@@ -116,7 +120,9 @@ final class Launcher implements AutoCloseable {
         Caller.rawStrings("environ").stream()
                 .filter(variable -> variable.matches(OWN_VARIABLES))
                 .forEach(environment::add);
-        for (String variable : Caller.environment()) {
+        List<String> given = Caller.environment();
+        for (String variable :
+                job.strict().map(grants -> grants.environment(given)).orElse(given)) {
             if (!job.hiddenVariables().contains(variable.split("=", 2)[0])) {
                 environment.add(SandboxInit.SET_ASIDE + variable);
             }
@@ -131,22 +137,22 @@ final class Launcher implements AutoCloseable {
     }
 
     /** The innermost first, because a hidden folder has nothing left to hide. */
-    private static List<String> hidden(Job job) throws IOException {
-        Path workingDirectory = Path.of("/proc/self/cwd").toRealPath();
+    private static List<Path> hidden(Job job, Path workingDirectory) throws IOException {
         List<Path> paths = new ArrayList<>();
         for (Path path : job.hiddenPaths()) {
-            Path real = path.toRealPath();
+            Path real;
+            try {
+                real = path.toRealPath();
+            } catch (NoSuchFileException deletedSince) {
+                continue;
+            }
             if (workingDirectory.startsWith(real)) {
                 throw new IOException(path
                         + " cannot be hidden, because it contains the working directory: run the command elsewhere");
             }
             paths.add(real);
         }
-        return paths.stream()
-                .distinct()
-                .sorted(Comparator.reverseOrder())
-                .map(Path::toString)
-                .toList();
+        return paths.stream().distinct().sorted(Comparator.reverseOrder()).toList();
     }
 
     private static List<String> jvm() throws IOException {

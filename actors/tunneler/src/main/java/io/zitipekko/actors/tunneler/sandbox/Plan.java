@@ -11,6 +11,7 @@ import java.util.List;
  * @param dualStack whether the tunneler's JVM is
  * @param terminal whether the tunneler has one
  * @param capabilities that the command keeps
+ * @param layers of the {@link FileView}; empty unless the job is strict
  */
 record Plan(
         Path folder,
@@ -19,8 +20,9 @@ record Plan(
         long capabilities,
         Caller caller,
         List<String> replaced,
-        List<String> hidden) {
-    /** Ends each list. No absolute path looks like it. */
+        List<String> hidden,
+        List<String> layers) {
+    /** Ends each list. No path or layer looks like it. */
     private static final String END = "--";
 
     private static final int LISTS = 5;
@@ -28,6 +30,7 @@ record Plan(
     static Plan parse(List<String> arguments) {
         List<String> lists = arguments.subList(LISTS, arguments.size());
         List<String> rest = lists.subList(lists.indexOf(END) + 1, lists.size());
+        List<String> last = rest.subList(rest.indexOf(END) + 1, rest.size());
         return new Plan(
                 Path.of(arguments.get(0)),
                 Boolean.parseBoolean(arguments.get(1)),
@@ -35,7 +38,8 @@ record Plan(
                 Long.parseLong(arguments.get(3)),
                 Caller.parse(arguments.get(4)),
                 lists.subList(0, lists.indexOf(END)),
-                rest.subList(0, rest.indexOf(END)));
+                rest.subList(0, rest.indexOf(END)),
+                last.subList(0, last.indexOf(END)));
     }
 
     List<String> arguments() {
@@ -48,6 +52,8 @@ record Plan(
         arguments.addAll(replaced);
         arguments.add(END);
         arguments.addAll(hidden);
+        arguments.add(END);
+        arguments.addAll(layers);
         arguments.add(END);
         return arguments;
     }

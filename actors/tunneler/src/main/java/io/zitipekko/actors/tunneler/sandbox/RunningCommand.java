@@ -46,9 +46,12 @@ final class RunningCommand {
     }
 
     /** Says why a program did not start, and returns the exit code of a shell. */
-    static CommandExit report(String program, LastErrorException failure) {
+    static CommandExit report(String program, LastErrorException failure, boolean strict) {
         boolean missing = failure.getErrorCode() == ENOENT;
         String reason = missing ? "command not found" : SystemCalls.strerror(failure.getErrorCode());
+        if (missing && strict) {
+            reason += ". If it is in your home or in /tmp, add --read and its directory";
+        }
         System.err.writeBytes((program + ": " + Caller.raw(reason) + "\n").getBytes(ISO_8859_1));
         System.err.flush();
         return CommandExit.ofCode(missing ? 127 : 126);

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * no service. Only its loopback addresses are its own. It and all its children end with this process.
  *
  * <p>It reaches no Unix socket of another program, and sees no other process. It can read and write all files
- * that the user can, except the hidden ones. With a terminal, it shares this process's process group.
+ * that the user can, except the hidden ones; a strict job has a {@link FileView}. With a terminal, it shares this process's process group.
  */
 public final class Sandbox implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sandbox.class);
@@ -72,7 +72,9 @@ public final class Sandbox implements AutoCloseable {
         try (Launcher launcher = new Launcher();
                 ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             if (OwnProcess.user() == 0) {
-                LOG.warn("the command runs as root, so it can change the system's files: run it as an ordinary user");
+                LOG.warn(
+                        "the command runs as root, so it can {} the system's files: run it as an ordinary user",
+                        job.strict().isPresent() ? "read all" : "change");
             }
             Plan plan = launcher.plan(job, folder);
             server.bind(UnixDomainSocketAddress.of(plan.socket()));

@@ -53,6 +53,11 @@ final class SandboxInit {
     /** They must stay reachable, or the JVM would close them. */
     private static final List<Closeable> PINS = new ArrayList<>();
 
+    /** Loaded now, because the mounts may cover the folder of these classes. */
+    @SuppressWarnings("unused")
+    private static final List<Class<?>> AFTER_THE_MOUNTS = List.of(
+            Confinement.class, Landlock.class, OwnProcess.class, RunningCommand.class, Spawn.class, CommandExit.class);
+
     private SandboxInit() {}
 
     /** @param args a {@link Plan}, and then the command */
@@ -94,7 +99,7 @@ final class SandboxInit {
                 new Thread(() -> passSignals(tunneler, message, first, running)).start();
                 exit = running.await();
             } catch (LastErrorException e) {
-                exit = RunningCommand.report(command.get(0), e);
+                exit = RunningCommand.report(command.get(0), e, !plan.layers().isEmpty());
             }
             last.pass(
                     tunneler,
@@ -153,6 +158,11 @@ final class SandboxInit {
         }
         for (String path : plan.hidden()) {
             pin(Path.of(path));
+        }
+        if (!plan.layers().isEmpty()) {
+            FileView.enter(plan.layers());
+        }
+        for (String path : plan.hidden()) {
             cover(path, "/dev/null");
             // An unfinished renewal has left the next key there.
             if (Files.isRegularFile(Path.of(path + ".renewed"))) {
@@ -179,7 +189,10 @@ final class SandboxInit {
                 SystemCalls.mount(replacement, path, null, MS_BIND, null);
             }
         } catch (LastErrorException e) {
-            throw new IOException(path + " cannot be hidden: " + e.getMessage(), e);
+            // It may have been deleted since, or lie in an emptied folder.
+            if (!Files.notExists(Path.of(path))) {
+                throw new IOException(path + " cannot be hidden: " + e.getMessage(), e);
+            }
         }
     }
 

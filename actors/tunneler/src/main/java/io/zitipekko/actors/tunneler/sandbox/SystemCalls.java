@@ -33,6 +33,25 @@ final class SystemCalls {
     /** For calls that the C library lacks. Negative after a failure. */
     static native long syscall(long number, long first, long second, long third, long fourth);
 
+    /** As open_tree(2). */
+    static native long syscall(long number, long folder, String path, long flags) throws LastErrorException;
+
+    /** As move_mount(2). */
+    static native long syscall(long number, long folder, String path, long toFolder, String toPath, long flags)
+            throws LastErrorException;
+
+    /** As mount_setattr(2). */
+    static native long syscall(long number, long folder, String path, long flags, long[] attributes, long size)
+            throws LastErrorException;
+
+    static native int pivot_root(String root, String former) throws LastErrorException;
+
+    static native int umount2(String path, int flags) throws LastErrorException;
+
+    static native int fchdir(int folder) throws LastErrorException;
+
+    static native int chdir(String path) throws LastErrorException;
+
     static native int kill(int pid, int signal);
 
     static native int raise(int signal);

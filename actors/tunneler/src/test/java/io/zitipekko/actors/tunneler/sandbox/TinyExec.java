@@ -5,21 +5,36 @@ import io.zitipekko.actors.tunneler.tproxy.TinyTunneler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Runs a command in a sandbox whose traffic {@link TinyTunneler} serves: {@code [HIDDEN-PATH...] -- COMMAND...}. */
+/** Runs a command in a sandbox whose traffic {@link TinyTunneler} serves: {@code [OPTION|HIDDEN-PATH...] -- COMMAND...}. */
 public final class TinyExec {
     private TinyExec() {}
+
+    private static Stream<String> values(List<String> options, String option) {
+        return options.stream().filter(word -> word.startsWith(option)).map(word -> word.substring(option.length()));
+    }
 
     public static void main(String[] args) throws IOException {
         SignalRelay signals = new SignalRelay();
         TinyTunneler tunneler = new TinyTunneler();
         List<String> arguments = List.of(args);
         int separator = arguments.indexOf("--");
+        List<String> options = arguments.subList(0, separator);
+        Grants grants = new Grants(
+                values(options, "--read=").map(Path::of).toList(),
+                values(options, "--write=").map(Path::of).toList(),
+                values(options, "--env=").toList());
         Job job = new Job(
                 arguments.subList(separator + 1, args.length),
-                arguments.subList(0, separator).stream().map(Path::of).toList(),
-                Set.of("SECRET"));
+                options.stream()
+                        .filter(word -> !word.startsWith("--"))
+                        .map(Path::of)
+                        .toList(),
+                Set.of("SECRET"),
+                Optional.of(grants).filter(any -> options.contains("--strict")));
         try (Sandbox sandbox = Sandbox.prepare(tunneler.system, job, tunneler.sinks())) {
             signals.forwardTo(sandbox::signal);
             Runtime.getRuntime().halt(sandbox.run().toCompletableFuture().join().repeat());

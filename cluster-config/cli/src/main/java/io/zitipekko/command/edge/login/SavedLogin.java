@@ -75,6 +75,22 @@ public record SavedLogin(
         return LoginFiles.folder();
     }
 
+    /** The identity and key files that the saved logins use. */
+    public static List<Path> keyPaths() {
+        List<Path> paths = new ArrayList<>();
+        for (String name : Files.isReadable(folder()) ? LoginFiles.names() : List.<String>of()) {
+            try {
+                Stream.ofNullable(load(name).keyFiles())
+                        .flatMap(files -> Stream.of(files.identity(), files.key()))
+                        .filter(file -> !file.isEmpty())
+                        .forEach(file -> paths.add(Path.of(file)));
+            } catch (CommandFailure e) {
+                LOG.warn("{}", e.getMessage());
+            }
+        }
+        return paths;
+    }
+
     private static final Logger LOG = LoggerFactory.getLogger(SavedLogin.class);
     private static final Duration LEARN_EVERY = Duration.ofSeconds(5);
     private static final int LARGEST_FILE = 16 << 20;
