@@ -7,6 +7,7 @@ import io.zitipekko.sdk.session.RenewedCertificates;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.pem.PinnedFile;
 import io.zitipekko.transport.identity.pem.WholeFile;
@@ -50,6 +51,15 @@ final class StoredIdentity implements RenewedCertificates {
 
     StoredIdentity(Path file) {
         this.file = file;
+    }
+
+    /** The retired keys that are saved beside an identity file. The file itself may belong to somebody else. */
+    static KnownRetirements retirements(Path file) throws IOException {
+        KnownRetirements known = new KnownRetirements();
+        if (Files.isRegularFile(file)) {
+            known.keepIn(Path.of(file + ".retired"), Runnable::run);
+        }
+        return known;
     }
 
     /**

@@ -34,6 +34,7 @@ import io.zitipekko.sdk.watch.Watches;
 import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.pkcs11.Pkcs11Exception;
 import io.zitipekko.transport.retry.Backoff;
@@ -94,6 +95,8 @@ public final class ZitiContext {
     private final ControllerCheck controllerCheck;
     private final ControllerDiscovery discovery;
     private final Set<ServiceBinding> hosted = ConcurrentHashMap.newKeySet();
+    private final KnownRetirements retirements;
+    private final Runnable unfollow;
     private volatile @Nullable IdentityRenewal renewal;
 
     private ZitiContext(
@@ -133,6 +136,12 @@ public final class ZitiContext {
         this.dialers = new HostingEnd(local);
         this.watches = new Watches(system, keeper, catalog, channels);
         channels.peers().controllers(client.controllers());
+        this.retirements = anchors.retirements();
+        client.follow(retirements);
+        this.unfollow = retirements.onChange(() -> {
+            client.reconnect();
+            keeper.checkCertificate();
+        });
     }
 
     /** Passes new sessions and tokens to the other parts of this context. */
@@ -147,7 +156,7 @@ public final class ZitiContext {
         @Override
         public void onNewToken(ApiSession session) {
             channels.use(session);
-            discovery.use(session);
+            discovery.renewed(session);
         }
 
         @Override
@@ -189,7 +198,7 @@ public final class ZitiContext {
             ZitiIdentityFile identity,
             ZitiOptions options,
             Consumer<ZitiIdentityFile> renewed) {
-        return renewing(system, identity, options, new HandedIdentity(identity, renewed));
+        return renewing(system, identity, options, new HandedIdentity(identity, renewed), new KnownRetirements());
     }
 
     /**
@@ -210,13 +219,14 @@ public final class ZitiContext {
         if (identity.identityConfig().isEmpty()) {
             return connect(system, identity, options);
         }
+        KnownRetirements retired = StoredIdentity.retirements(identityFile);
         Optional<ZitiIdentityFile> waiting = stored.waiting();
         CompletionStage<ZitiContext> connected;
         try {
-            connected = renewing(system, identity, options, stored);
+            connected = renewing(system, identity, options, stored, retired);
         } catch (InvalidIdentityException incomplete) {
             // The last process may have ended after it had replaced only one of two files.
-            return adopting(system, waiting.orElseThrow(() -> incomplete), options, stored);
+            return adopting(system, waiting.orElseThrow(() -> incomplete), options, stored, retired);
         }
         return connected.exceptionallyCompose(failure -> {
             // The last process may have ended after the controller confirmed a renewed certificate and before the
@@ -225,13 +235,17 @@ public final class ZitiContext {
                     ZitiException.unwrapped(failure).getCause() instanceof ApiException api && api.isUnauthorized();
             return !refused || waiting.isEmpty()
                     ? CompletableFuture.failedStage(failure)
-                    : adopting(system, waiting.get(), options, stored);
+                    : adopting(system, waiting.get(), options, stored, retired);
         });
     }
 
     private static CompletionStage<ZitiContext> adopting(
-            ClassicActorSystemProvider system, ZitiIdentityFile waiting, ZitiOptions options, StoredIdentity stored) {
-        return renewing(system, waiting, options, stored).thenApply(ziti -> {
+            ClassicActorSystemProvider system,
+            ZitiIdentityFile waiting,
+            ZitiOptions options,
+            StoredIdentity stored,
+            KnownRetirements retired) {
+        return renewing(system, waiting, options, stored, retired).thenApply(ziti -> {
             if (!options.renewal()) {
                 return ziti;
             }
@@ -249,8 +263,9 @@ public final class ZitiContext {
             ClassicActorSystemProvider system,
             ZitiIdentityFile identity,
             ZitiOptions options,
-            RenewedCertificates store) {
-        Identity loaded = loaded(identity, options);
+            RenewedCertificates store,
+            KnownRetirements retired) {
+        Identity loaded = loaded(identity, options).withRetirements(retired);
         // Without renewals the file belongs to somebody else, so nothing in it changes.
         ZitiContext ziti = withCertificate(
                 system, identity, options, loaded, options.renewal() ? store::useControllers : present -> {});
@@ -265,14 +280,18 @@ public final class ZitiContext {
                     ziti.client,
                     ziti.keeper,
                     store,
-                    other -> new ControllerClient(identity.controllers(), ziti.tls(other), options.httpTimeout()),
+                    other -> new ControllerClient(
+                            identity.controllers(),
+                            ziti.tls(other.withRetirements(ziti.retirements)),
+                            options.httpTimeout()),
                     ziti::use,
                     options.clock());
             return started;
         });
     }
 
-    private void use(Identity renewed) {
+    private void use(Identity stored) {
+        Identity renewed = stored.withRetirements(retirements);
         ControllerClient before = client.unchanged();
         client.use(tls(renewed));
         keeper.use(new Credentials.Certificate(renewed), before);
@@ -289,7 +308,7 @@ public final class ZitiContext {
         }
     }
 
-    private static Identity loaded(ZitiIdentityFile identity, ZitiOptions options) {
+    static Identity loaded(ZitiIdentityFile identity, ZitiOptions options) {
         return Identity.load(identity.identityConfig()
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "the identity has no certificate (expected: a certificate, or other"
@@ -340,9 +359,21 @@ public final class ZitiContext {
             ZitiIdentityFile identity,
             Credentials credentials,
             ZitiOptions options) {
+        return connect(system, identity, credentials, options, new KnownRetirements());
+    }
+
+    static CompletionStage<ZitiContext> connect(
+            ClassicActorSystemProvider system,
+            ZitiIdentityFile identity,
+            Credentials given,
+            ZitiOptions options,
+            KnownRetirements retired) {
+        Credentials credentials = given instanceof Credentials.Certificate own
+                ? new Credentials.Certificate(own.identity().withRetirements(retired))
+                : given;
         TrustAnchors anchors = credentials instanceof Credentials.Certificate certificate
                 ? certificate.identity().anchors()
-                : identity.trust();
+                : identity.trust().with(retired);
         return new ZitiContext(system.classicSystem(), identity, credentials, anchors, options, present -> {})
                 .started();
     }
@@ -389,7 +420,7 @@ public final class ZitiContext {
         });
     }
 
-    private static CompletionStage<ZitiContext> whenReachable(
+    static CompletionStage<ZitiContext> whenReachable(
             ClassicActorSystemProvider system, ZitiOptions options, Supplier<CompletionStage<ZitiContext>> connect) {
         CompletableFuture<ZitiContext> connected = new CompletableFuture<>();
         tryToConnect(
@@ -443,6 +474,7 @@ public final class ZitiContext {
     private CompletionStage<ZitiContext> started() {
         return keeper.session().handle((session, failure) -> {
             if (failure != null) {
+                unfollow.run();
                 channels.close();
                 keeper.close();
                 Throwable cause = ZitiException.unwrapped(failure);
@@ -638,6 +670,7 @@ public final class ZitiContext {
         if (running != null) {
             running.close();
         }
+        unfollow.run();
         posture.close();
         watches.close();
         // Routers would send further clients during the wait, and these would lose their connections at its end.

@@ -10,7 +10,6 @@ import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.api.client.json.ApiSessionJson;
-import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.http.RequestContext;
@@ -73,10 +72,12 @@ final class AuthenticationRoutes {
 
     void addTo(ApiRoutes.Builder routes) {
         routes.post("authenticate", Access.ANONYMOUS, this::authenticate);
-        routes.get("current-api-session", Access.PARTIALLY_AUTHENTICATED, ApiHandler.direct(this::current));
+        routes.get("current-api-session", Access.PARTIALLY_AUTHENTICATED, context.tellingRetirements(this::current));
         routes.delete("current-api-session", Access.PARTIALLY_AUTHENTICATED, this::logOut);
         routes.get(
-                "current-api-session/service-updates", Access.AUTHENTICATED, ApiHandler.direct(this::serviceUpdates));
+                "current-api-session/service-updates",
+                Access.AUTHENTICATED,
+                context.tellingRetirements(this::serviceUpdates));
     }
 
     private CompletionStage<ApiResponse> authenticate(RequestContext request) {

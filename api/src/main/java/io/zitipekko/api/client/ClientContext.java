@@ -7,12 +7,16 @@ import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.type.StrictModes;
 import io.zitipekko.api.http.ApiContext;
+import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.RequestContext;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Caller;
 import io.zitipekko.api.http.caller.Challenge;
+import io.zitipekko.transport.identity.Retirements;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The objects that the client API works with.
@@ -25,6 +29,15 @@ import java.util.List;
 public record ClientContext(ApiContext api, SessionServices sessions, FabricDirectory fabric, NetworkCa authority) {
     ModelView view() {
         return api.model().view();
+    }
+
+    /** Adds the digest of the retirements to an answer that clients get regularly, so that they need not poll the list. */
+    ApiHandler tellingRetirements(Function<RequestContext, ApiResponse> answer) {
+        return ApiHandler.direct(request -> {
+            ApiResponse response = answer.apply(request);
+            String digest = authority.retirements().get().digest();
+            return digest.isEmpty() ? response : response.withHeader(Retirements.HEADER, digest);
+        });
     }
 
     /** Answers 404 for an entity that does not exist or that the caller may not see. */

@@ -58,7 +58,7 @@ final class NetworkRoutes {
         routes.get("protocols", Access.ANONYMOUS, ApiHandler.direct(request -> protocols()));
         routes.get("network-jwts", Access.ANONYMOUS, ApiHandler.direct(request -> networkTokens()));
         routes.get("external-jwt-signers", Access.ANONYMOUS, ApiHandler.direct(this::signers));
-        routes.get("controllers", Access.AUTHENTICATED, ApiHandler.direct(controllers::forClients));
+        routes.get("controllers", Access.AUTHENTICATED, context.tellingRetirements(controllers::forClients));
         routes.get(
                 "enumerated-router-capabilities",
                 Access.AUTHENTICATED,

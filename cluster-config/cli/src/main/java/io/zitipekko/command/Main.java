@@ -97,7 +97,7 @@ public final class Main {
 
     /** The commands that use the saved login. */
     private static final Set<String> ADMINISTRATION = Set.of(
-            "edge fabric ops login list ls create update delete invite expose unexpose explain status revoke export plan apply"
+            "edge fabric ops login list ls create update delete invite expose unexpose explain status revoke export plan apply pki"
                     .split(" "));
 
     static {

@@ -46,12 +46,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /** Reads a controller's node file. Each error is a {@link ConfigException}; each key without effect is a warning. */
 public final class ControllerConfigReader {
@@ -114,7 +116,7 @@ public final class ControllerConfigReader {
             config = config.withClientCertAsServerCert();
         }
         Identity identity = IdentitySection.load(config, "identity");
-        Supplier<Identity> reloading = ReloadingIdentity.start(config, clock);
+        ReloadingIdentity reloading = ReloadingIdentity.start(config, clock);
 
         Path dataDir = dataDir();
         Section edge = root.requiredSection("edge");
@@ -133,7 +135,7 @@ public final class ControllerConfigReader {
                         ::served);
         List<Path> certificates = certificateFiles(config, webSection.identities());
         warnOfApiAddress(apiAddress, web);
-        ControllerSettings.Trust trust = trust(enrollment, identity, web);
+        ControllerSettings.Trust trust = trust(enrollment, identity, reloading, web);
         Cluster cluster = ClusterSection.read(
                 clusterSection, identity, trustDomain, identity.token(), certificateFiles(config, List.of()));
         ControllerSettings settings = ControllerSettings.of(
@@ -240,7 +242,8 @@ public final class ControllerConfigReader {
                 .findFirst();
     }
 
-    private ControllerSettings.Trust trust(Section enrollment, Identity identity, List<WebServer> web) {
+    private ControllerSettings.Trust trust(
+            Section enrollment, Identity identity, ReloadingIdentity reloading, List<WebServer> web) {
         Section signing = enrollment.requiredSection("signingCert");
         List<X509Certificate> chain = certificates(signing, "cert");
         IdentityConfig config = new IdentityConfig(
@@ -252,10 +255,24 @@ public final class ControllerConfigReader {
         if (signing.has("ca")) {
             bundle.addAll(authorities(signing.at("ca"), certificates(signing, "ca")));
         }
-        return new ControllerSettings.Trust(
-                new CertificateAuthority(chain, signer.clientKey(), clock),
-                List.copyOf(bundle),
-                serverAuthorities(web, identity));
+        AtomicReference<CertificateAuthority> present =
+                new AtomicReference<>(new CertificateAuthority(chain, signer.clientKey(), clock));
+        // A rotation replaces the CA and the controller's certificate together, so it needs no restart.
+        reloading.onChange(renewed -> {
+            try {
+                List<X509Certificate> now = certificates(signing, "cert");
+                if (!now.equals(Objects.requireNonNull(present.get()).chain())) {
+                    present.set(new CertificateAuthority(
+                            now,
+                            IdentitySection.load(config, signing.at("cert")).clientKey(),
+                            clock));
+                }
+            } catch (ConfigException | IllegalArgumentException e) {
+                LoggerFactory.getLogger(ControllerConfigReader.class)
+                        .warn("the controller keeps its old signing CA: {}", e.getMessage());
+            }
+        });
+        return new ControllerSettings.Trust(present::get, List.copyOf(bundle), serverAuthorities(web, identity));
     }
 
     /** OpenZiti's quickstarts give the HTTP APIs a certificate from a root that only {@code web[].identity.ca} has. */

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -64,14 +65,18 @@ public final class EdgeChannel implements ChannelHandler {
     private volatile boolean closed;
     private volatile @Nullable Consumer<Message> subscriber;
 
-    private final Consumer<Set<String>> onControllers;
+    private final BiConsumer<Set<String>, String> onControllers;
     private volatile boolean namesControllers;
     /** Gives the reason, or an empty string. */
     volatile Function<LimitQuestion, CompletionStage<String>> limits = any -> CompletableFuture.completedStage("");
 
-    /** @param onControllers gets the ids of the cluster's controllers, as the router tells them */
+    /** @param onControllers gets the ids of the cluster's controllers and the digest of the retirements, as the router tells them */
     EdgeChannel(
-            String router, String session, Channel channel, CircuitTimer timer, Consumer<Set<String>> onControllers) {
+            String router,
+            String session,
+            Channel channel,
+            CircuitTimer timer,
+            BiConsumer<Set<String>, String> onControllers) {
         this.onControllers = onControllers;
         this.router = router;
         this.session = session;
@@ -361,8 +366,13 @@ public final class EdgeChannel implements ChannelHandler {
             }
             case EdgeContentType.CONTROLLERS -> {
                 namesControllers = true;
-                onControllers.accept(Set.copyOf(
-                        message.body().take(LONGEST_IDS).utf8String().lines().toList()));
+                onControllers.accept(
+                        Set.copyOf(message.body()
+                                .take(LONGEST_IDS)
+                                .utf8String()
+                                .lines()
+                                .toList()),
+                        message.headers().string(EdgeHeader.RETIREMENTS).orElse(""));
             }
             case EdgeContentType.DIAL -> {
                 if (sink == null) {

@@ -30,7 +30,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorSystem;
@@ -79,7 +78,7 @@ public final class EdgeChannels {
     private final ConcurrentHashMap<Key, Long> waitedFor = new ConcurrentHashMap<>();
 
     private volatile boolean closed;
-    private volatile Consumer<Set<String>> onControllers = ids -> {};
+    private volatile BiConsumer<Set<String>, String> onControllers = (ids, retirements) -> {};
     private volatile Function<LimitQuestion, CompletionStage<String>> limits =
             any -> CompletableFuture.completedStage("");
 
@@ -101,8 +100,8 @@ public final class EdgeChannels {
         return peers;
     }
 
-    /** @param listener gets the ids of the cluster's controllers from each router that tells them; must not block */
-    public void onControllers(Consumer<Set<String>> listener) {
+    /** @param listener gets the ids of the cluster's controllers and the digest of the retirements from each router that tells them; must not block */
+    public void onControllers(BiConsumer<Set<String>, String> listener) {
         onControllers = listener;
     }
 
@@ -320,7 +319,11 @@ public final class EdgeChannels {
         EdgeChannel[] made = new EdgeChannel[1];
         ChannelDialer.dial(system, dial, channel -> {
                     made[0] = new EdgeChannel(
-                            router.name(), session.id(), channel, timer, ids -> onControllers.accept(ids));
+                            router.name(),
+                            session.id(),
+                            channel,
+                            timer,
+                            (ids, retirements) -> onControllers.accept(ids, retirements));
                     made[0].limits = question -> limits.apply(question);
                     return made[0];
                 })

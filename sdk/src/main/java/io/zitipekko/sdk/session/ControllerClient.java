@@ -7,12 +7,14 @@ import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.auth.ApiAnswers;
 import io.zitipekko.sdk.auth.ApiException;
 import io.zitipekko.sdk.auth.SessionToken;
+import io.zitipekko.sdk.http.HttpAnswer;
 import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.sdk.login.ControllerSite;
 import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
 import io.zitipekko.transport.address.ControllerUrl;
+import io.zitipekko.transport.identity.KnownRetirements;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -97,6 +99,8 @@ public final class ControllerClient {
     private final Duration timeout;
     private final SecondTokens seconds;
     private volatile HttpsCalls http;
+    private volatile SSLContext tls;
+    private volatile @Nullable RetirementFollower retirements;
 
     /** @param tls trusted authorities, and the client certificate if there is one */
     public ControllerClient(List<URI> controllers, SSLContext tls, Duration timeout) {
@@ -109,6 +113,7 @@ public final class ControllerClient {
                 controllers.stream().map(ZitiIdentityFile::clientApi).distinct().toList());
         this.timeout = timeout;
         this.seconds = seconds;
+        this.tls = tls;
         this.http = new HttpsCalls(tls, timeout, MAX_ANSWER);
     }
 
@@ -116,6 +121,7 @@ public final class ControllerClient {
         this.controllers = other.controllers;
         this.timeout = other.timeout;
         this.seconds = other.seconds;
+        this.tls = other.tls;
         this.http = other.http;
     }
 
@@ -125,8 +131,25 @@ public final class ControllerClient {
     }
 
     /** Uses another client certificate for the following calls. */
-    public void use(SSLContext tls) {
-        http = new HttpsCalls(tls, timeout, MAX_ANSWER);
+    public synchronized void use(SSLContext other) {
+        tls = other;
+        http = new HttpsCalls(other, timeout, MAX_ANSWER);
+    }
+
+    /** Keeps {@code known} up to date from now on. */
+    public void follow(KnownRetirements known) {
+        retirements = new RetirementFollower(known);
+    }
+
+    /** The digest of the retirements that a controller has sent last. */
+    public String retirementsDigest() {
+        RetirementFollower follower = retirements;
+        return follower == null ? "" : follower.digest();
+    }
+
+    /** Makes the following calls over new connections, whose servers are verified anew. */
+    public synchronized void reconnect() {
+        use(tls);
     }
 
     /** The client APIs of all known controllers. */
@@ -269,8 +292,22 @@ public final class ControllerClient {
             URI uri = URI.create(site.api() + path);
             return site.http()
                     .send(method, uri, headers, body == null ? null : JsonText.of(body))
-                    .thenApply(answer -> ApiAnswers.accepted(method, uri, answer));
+                    .thenCompose(answer -> learn(site, path, headers, answer)
+                            .thenApply(learned -> ApiAnswers.accepted(method, uri, answer)));
         });
+    }
+
+    private CompletionStage<Void> learn(
+            ControllerSite site, String path, List<Map.Entry<String, String>> headers, HttpAnswer answer) {
+        RetirementFollower follower = retirements;
+        return follower == null
+                ? CompletableFuture.completedStage(null)
+                : follower.answered(path, answer, () -> {
+                    URI uri = URI.create(site.api() + "/retirements");
+                    return site.http()
+                            .send("GET", uri, headers, null)
+                            .thenApply(list -> ApiAnswers.accepted("GET", uri, list));
+                });
     }
 
     private static List<Map.Entry<String, String>> headers(@Nullable JsonNode body) {

@@ -329,7 +329,11 @@ public final class IdentityRenewal {
         if (!trusted.isEmpty() && !authorities.isBlank()) {
             trusted.addAll(Pem.certificates(authorities));
         }
-        return Identity.of(chain, key, old.serverChains(), TrustAnchors.of(trusted))
+        return Identity.of(
+                        chain,
+                        key,
+                        old.serverChains(),
+                        TrustAnchors.of(trusted).with(old.anchors().retirements()))
                 .withClock(old.clock())
                 // Checks that the controller has certified our key.
                 .withClientChain(chain);

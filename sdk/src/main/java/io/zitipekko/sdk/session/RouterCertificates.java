@@ -65,6 +65,9 @@ record RouterCertificates(ControllerClient client, TrustAnchors anchors, Clock c
 
     /** The time until the certificate must be replaced; negative when that time has passed. */
     Duration untilDue(Identity identity) {
+        if (anchors.retiredIn(identity.clientChain()).isPresent()) {
+            return Duration.ZERO;
+        }
         X509Certificate leaf = identity.clientChain().get(0);
         Instant from = leaf.getNotBefore().toInstant();
         Duration life = Duration.between(from, leaf.getNotAfter().toInstant());

@@ -338,6 +338,16 @@ public final class SessionRefresher {
         }
     }
 
+    /** Replaces the session's certificate for routers at once if it is due, as it is when its CA was retired. */
+    public void checkCertificate() {
+        Held now = inForce();
+        if (now != null
+                && !(credentials instanceof Credentials.Certificate)
+                && certificates.isDue(now.session().routerIdentity())) {
+            schedule(Duration.ZERO, () -> renew(now));
+        }
+    }
+
     private void renew(Held held) {
         renewed(held).whenComplete((kept, failure) -> {
             Held now = inForce();

@@ -38,6 +38,7 @@ public final class ControllerDiscovery {
     // Guarded by this.
     private @Nullable ApiSession session;
     private Set<String> named = Set.of();
+    private String retirements = "";
     private int attempts;
     private @Nullable Cancellable timer;
     /** Whether the timer is that of an attempt, or a request is under way. */
@@ -60,10 +61,21 @@ public final class ControllerDiscovery {
         ask(current);
     }
 
-    /** A router's word. It names none for a standalone controller. */
-    public synchronized void named(Set<String> ids) {
-        if (!ids.equals(named)) {
+    /** Like {@link #use}, but ignores a replaced session, whose tokens work only with the old certificate. */
+    public void renewed(ApiSession renewed) {
+        synchronized (this) {
+            if (session != null && !session.id().equals(renewed.id())) {
+                return;
+            }
+        }
+        use(renewed);
+    }
+
+    /** A router's word. It names none for a standalone controller. The answer to a request also tells new retirements. */
+    public synchronized void named(Set<String> ids, String digest) {
+        if (!ids.equals(named) || !digest.equals(retirements)) {
             named = ids;
+            retirements = digest;
             attempts = ATTEMPTS;
             if (!soon) {
                 schedule();
@@ -72,7 +84,9 @@ public final class ControllerDiscovery {
     }
 
     private boolean differs() {
-        return attempts > 0 && !named.isEmpty() && !named.equals(client.listedIds());
+        return attempts > 0
+                && ((!named.isEmpty() && !named.equals(client.listedIds()))
+                        || (!retirements.isEmpty() && !retirements.equals(client.retirementsDigest())));
     }
 
     private synchronized void schedule() {

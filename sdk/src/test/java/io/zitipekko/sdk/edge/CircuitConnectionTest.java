@@ -25,7 +25,8 @@ class CircuitConnectionTest {
 
     private final SharedMemory unread = SharedMemory.of(LIMIT);
     private final ScheduledExecutorService time = CircuitTimer.thread("circuit-time");
-    private final EdgeChannel edge = new EdgeChannel("r", "token", channel(), CircuitTimer.on(time), ids -> {});
+    private final EdgeChannel edge =
+            new EdgeChannel("r", "token", channel(), CircuitTimer.on(time), (ids, retirements) -> {});
 
     @AfterEach
     void stop() {

@@ -29,8 +29,8 @@ class DataConnectionTest {
     private final List<String> reading = new ArrayList<>();
     private Runnable atPause = () -> {};
     private final AtomicInteger writable = new AtomicInteger();
-    private final DataConnection connection =
-            new DataConnection(new EdgeChannel("r", "token", channel(), TIMER, ids -> {}), new ConnId(1), "connection");
+    private final DataConnection connection = new DataConnection(
+            new EdgeChannel("r", "token", channel(), TIMER, (ids, retirements) -> {}), new ConnId(1), "connection");
 
     @Test
     void aWriterWaitsWhileMuchOfItsDataIsQueued() {

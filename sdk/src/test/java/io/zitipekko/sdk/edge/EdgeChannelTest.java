@@ -30,7 +30,8 @@ class EdgeChannelTest {
     private final List<Message> replies = new ArrayList<>();
     private boolean paused;
     private final ScheduledExecutorService time = CircuitTimer.thread("circuit-time");
-    private final EdgeChannel edge = new EdgeChannel("router-1", "token", channel(), CircuitTimer.on(time), ids -> {});
+    private final EdgeChannel edge =
+            new EdgeChannel("router-1", "token", channel(), CircuitTimer.on(time), (ids, retirements) -> {});
 
     @AfterEach
     void stop() {

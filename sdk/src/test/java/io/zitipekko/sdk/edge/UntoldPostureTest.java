@@ -55,7 +55,7 @@ class UntoldPostureTest {
                             Map.of(),
                             List.of(new PostureQuery("check", "OS", List.of(), -1)))))
                     .failsWithin(25, TimeUnit.SECONDS);
-            EdgeChannel channel = new EdgeChannel("r1", "session", broken(), null, ids -> {});
+            EdgeChannel channel = new EdgeChannel("r1", "session", broken(), null, (ids, retirements) -> {});
             ApiSession session = new ApiSession("session", "eyJ.a.b", "1", "alice", Duration.ofHours(1), null);
 
             for (int dial = 0; dial < 2; dial++) {

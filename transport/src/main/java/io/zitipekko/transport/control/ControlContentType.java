@@ -95,6 +95,9 @@ public final class ControlContentType {
     /** Our own message: a controller asks a router to confirm that an identity has lost its connections. */
     public static final int CONFIRM_REVOCATION = 50_106;
 
+    /** Our own message: the text of a controller's whole list of retired keys and routers. */
+    public static final int RETIREMENTS = 50_130;
+
     /** Our own message: a controller asks a disabled, deleted or re-enrolled router to confirm that it has stopped. */
     public static final int CONFIRM_EXCLUSION = 50_140;
 

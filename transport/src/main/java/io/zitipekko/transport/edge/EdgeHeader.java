@@ -99,5 +99,8 @@ public final class EdgeHeader {
     /** bool: a router asks a controller about a host, not about a dialer. Our own. */
     public static final int PEER_HOSTS = 1995;
 
+    /** string on {@link EdgeContentType#CONTROLLERS}: the digest of the router's retirements, if it has any. Our own. */
+    public static final int RETIREMENTS = 1989;
+
     private EdgeHeader() {}
 }

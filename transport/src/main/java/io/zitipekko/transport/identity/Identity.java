@@ -104,6 +104,11 @@ public final class Identity {
         return Optional.ofNullable(controllers);
     }
 
+    /** A copy whose anchors are limited by these retirements. */
+    public Identity withRetirements(KnownRetirements known) {
+        return new Identity(clientChain, clientKey, serverChains, anchors.with(known), clock, controllers);
+    }
+
     /** A copy with a new certificate chain for the same key. */
     public Identity withClientChain(List<X509Certificate> chain) {
         requireMatch("cert", chain.get(0), clientKey);

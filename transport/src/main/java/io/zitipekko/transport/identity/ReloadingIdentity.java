@@ -119,7 +119,9 @@ public final class ReloadingIdentity implements Supplier<Identity>, AutoCloseabl
         loaded = stamps;
         seen = stamps;
         looksBeforeRetry = LOOKS_BEFORE_RETRY;
-        Identity fresh = Identity.load(config).withClock(clock);
+        Identity fresh = Identity.load(config)
+                .withClock(clock)
+                .withRetirements(current.anchors().retirements());
         looksBeforeRetry = 0;
         unusable.clear();
         current = fresh;

@@ -12,7 +12,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * manager for the system's roots needs the connection to check the host name.
  */
 final class ControllerVerification extends X509ExtendedTrustManager {
-    private final X509ExtendedTrustManager servers;
+    final X509ExtendedTrustManager servers;
     private final ControllerCheck controllers;
 
     ControllerVerification(X509ExtendedTrustManager servers, ControllerCheck controllers) {

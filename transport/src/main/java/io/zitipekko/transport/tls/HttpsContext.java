@@ -32,6 +32,8 @@ final class HttpsContext extends SSLContext {
         private final @Nullable OwnKey own;
         private final X509ExtendedTrustManager trust;
         private @Nullable SSLContext context;
+        /** The digest of the retirements with which the context's sessions were checked. */
+        private String checked = "";
 
         OfTheJdk(@Nullable OwnKey own, X509ExtendedTrustManager trust) {
             this.own = own;
@@ -39,7 +41,13 @@ final class HttpsContext extends SSLContext {
         }
 
         private synchronized SSLContext context() {
-            if (context == null) {
+            // The JDK resumes a session without asking the trust manager, so a change needs a context without sessions.
+            X509ExtendedTrustManager paths = trust instanceof ControllerVerification outer ? outer.servers : trust;
+            String retirements = paths instanceof ServerVerification ours
+                    ? ours.retirements().digest()
+                    : "";
+            if (context == null || !retirements.equals(checked)) {
+                checked = retirements;
                 context = SslContexts.create(own, trust);
             }
             return context;

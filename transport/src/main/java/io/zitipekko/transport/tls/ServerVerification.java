@@ -1,6 +1,7 @@
 package io.zitipekko.transport.tls;
 
 import io.zitipekko.transport.identity.CertificateNames;
+import io.zitipekko.transport.identity.Retirements;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.trust.LeafVerifier;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
@@ -27,6 +28,10 @@ final class ServerVerification extends PeerTrust {
     ServerVerification(TrustAnchors anchors, Clock clock) {
         this.anchors = anchors;
         this.clock = clock;
+    }
+
+    Retirements retirements() {
+        return anchors.retirements().get();
     }
 
     @Override

@@ -5,19 +5,25 @@ import io.zitipekko.transport.dial.DialException;
 import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.dial.LocalInterface;
 import io.zitipekko.transport.dial.TcpConnection;
+import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.stage.TlsException;
 import io.zitipekko.transport.tls.stage.TlsLifecycle;
 import io.zitipekko.transport.tls.stage.TlsStage;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -27,6 +33,9 @@ import org.apache.pekko.util.ByteString;
  * sections 2 and 13, S10).
  */
 public final class TlsDialer {
+    /** The longest time for which a connection under a retired CA stays open unchecked, see {@link DialedServer}. */
+    private static final Duration RECHECK = Duration.ofSeconds(10);
+
     private TlsDialer() {}
 
     /**
@@ -68,8 +77,36 @@ public final class TlsDialer {
         }
         Flow<ByteString, ByteString, CompletionStage<TcpConnection>> tcp =
                 HttpProxy.dial(system, address.host(), address.port(), connectTimeout, from);
-        return TlsStage.of(() -> SslEngines.client(identity.get(), address.host(), address.port(), alpn), timeout)
-                .join(tcp, (lifecycle, connection) -> peer(address, lifecycle, connection));
+        // A supplier may give another identity at each call.
+        AtomicReference<Identity> used = new AtomicReference<>();
+        Supplier<Identity> own = () -> Objects.requireNonNull(used.get());
+        Supplier<CompletionStage<List<X509Certificate>>> again = () -> certificates(
+                system,
+                TlsStage.of(() -> SslEngines.client(own.get(), address.host(), address.port(), alpn), RECHECK)
+                        .join(tcp));
+        return TlsStage.of(
+                        () -> {
+                            Identity now = identity.get();
+                            used.set(now);
+                            return SslEngines.client(now, address.host(), address.port(), alpn);
+                        },
+                        timeout)
+                .join(tcp, (lifecycle, connection) -> {
+                    DialedServer.watch(lifecycle, own, again);
+                    return peer(address, lifecycle, connection);
+                });
+    }
+
+    /** Makes a handshake and closes the connection. */
+    private static CompletionStage<List<X509Certificate>> certificates(
+            ClassicActorSystemProvider system, Flow<ByteString, ByteString, TlsLifecycle> connection) {
+        return Source.<ByteString>empty()
+                .viaMat(connection, Keep.right())
+                .to(Sink.ignore())
+                .withAttributes(ActorAttributes.dispatcher(EventLoopConfigurator.DISPATCHER))
+                .run(system)
+                .handshake()
+                .thenApply(done -> done.certificates().chain());
     }
 
     /** Other nodes' operators write addresses, so a wrong one must fail like one that nobody listens at. */

@@ -31,6 +31,9 @@ final class PeerChecks {
     private final Map<PeerQuery, Allowed> allowed = new Recent<>(CAPACITY);
     private final Map<PeerQuery, Request> requests = new Recent<>(CAPACITY);
 
+    /** The digest of the retirements that this end knew when it got the answers. Guarded by this. */
+    private String answeredUnder = "";
+
     PeerChecks(LocalEnd local) {
         this.local = local;
     }
@@ -41,8 +44,17 @@ final class PeerChecks {
      */
     CompletionStage<Optional<VerifiedPeer>> check(PeerQuery query, boolean required) {
         long now = local.nanos().getAsLong();
+        String retirements = local.identity()
+                .get()
+                .map(own -> own.anchors().retirements().get().digest())
+                .orElse("");
         Allowed known;
         synchronized (this) {
+            if (!retirements.equals(answeredUnder)) {
+                answeredUnder = retirements;
+                allowed.clear();
+                requests.clear();
+            }
             known = allowed.get(query);
         }
         if (known != null && now - known.nanos() < VALID.toNanos()) {

@@ -8,6 +8,7 @@ import io.zitipekko.transport.identity.trust.UntrustedPeerException;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.tls.PeerTrust;
+import io.zitipekko.transport.tls.RetiringEngine;
 import io.zitipekko.transport.tls.SslEngines;
 import io.zitipekko.transport.tls.UnprovedPeers;
 import java.security.cert.CertificateException;
@@ -59,12 +60,17 @@ public final class FleetTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
-        return unproved.admit(SslEngines.mutual(identity.get(), members, false, hostname, port));
+        return unproved.admit(engine(false, hostname, port));
     }
 
     @Override
     public SSLEngine createClientSSLEngine(String hostname, int port) {
-        return SslEngines.mutual(identity.get(), members, true, hostname, port);
+        return engine(true, hostname, port);
+    }
+
+    private SSLEngine engine(boolean dials, String hostname, int port) {
+        Identity own = identity.get();
+        return new RetiringEngine(SslEngines.mutual(own, members, dials, hostname, port), own.anchors(), leaf -> false);
     }
 
     @Override

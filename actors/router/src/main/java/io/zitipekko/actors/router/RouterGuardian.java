@@ -14,6 +14,7 @@ import io.zitipekko.actors.router.control.ControllerConnections;
 import io.zitipekko.actors.router.control.Controllers;
 import io.zitipekko.actors.router.control.EdgeHello;
 import io.zitipekko.actors.router.control.FaultReporter;
+import io.zitipekko.actors.router.control.RetirementUpdates;
 import io.zitipekko.actors.router.control.RouterHello;
 import io.zitipekko.actors.router.control.SessionReports;
 import io.zitipekko.actors.router.control.datamodel.DataModelSubscription;
@@ -309,6 +310,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                                 answer -> answer.ifPresent(a -> from.channel().reply(Lane.LOW, m, a))));
         edge.ifPresent(e -> messages.on(ControlContentType.CREATE_TERMINATOR_V2_RESPONSE, (from, m) -> e.sessionEvents()
                 .onTerminatorCreated(m)));
+        new RetirementUpdates(settings.identity().get().anchors().retirements(), connections).connect(messages);
         new ApiSessionSync(apiSessions).connect(messages);
         connections.onChange(apiSessions::reconnected);
         new EdgeHello(settings, model).connect(messages);

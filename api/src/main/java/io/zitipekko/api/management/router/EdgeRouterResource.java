@@ -125,19 +125,8 @@ public final class EdgeRouterResource extends EntityResource<EdgeRouter> {
                 Enrollments.TYPE, Enrollments.BY_ROUTER, before.id().value())) {
             changes.add(new Change.Delete(Enrollments.TYPE, old.id()));
         }
-        changes.add(new Change.Put<>(EdgeRouters.TYPE, unverified(before, request.now()), before));
+        changes.add(new Change.Put<>(EdgeRouters.TYPE, before.withoutCertificate(request.now()), before));
         changes.add(new Change.Put<>(Enrollments.TYPE, context.enrollments().prepareRouter(before.id(), null), null));
         return changes;
-    }
-
-    private static EdgeRouter unverified(EdgeRouter router, Instant now) {
-        return router.with()
-                .meta(router.meta().touched(now))
-                .verified(false)
-                .fingerprint(null)
-                .certPem(null)
-                .unverifiedFingerprint(null)
-                .unverifiedCertPem(null)
-                .build();
     }
 }

@@ -5,6 +5,7 @@ import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.trace.TracedSystem;
+import io.zitipekko.sdk.ReadIdentity;
 import io.zitipekko.sdk.TunnelerView;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
@@ -116,18 +117,19 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
 
     private static Function<ActorSystem<?>, CompletionStage<ZitiContext>> login(
             Path identity, CredentialOptions proof, UnaryOperator<LoginOptions> adjust, boolean lasting) {
-        ZitiIdentityFile file;
+        ReadIdentity read;
         try {
-            file = ZitiIdentityFile.read(identity);
+            read = ReadIdentity.from(identity);
         } catch (IOException e) {
             throw new CommandFailure(
                     "-i " + identity + " cannot be read: " + Explanation.of(e) + " (create it with '"
                             + ProgramName.typed() + " enroll TOKEN.jwt')",
                     e);
         }
+        ZitiIdentityFile file = read.file();
         boolean hasCertificate = file.identityConfig().isPresent();
         String url = ControllerUrl.base(file.controllers().get(0).toString()).toString();
-        SSLContext tls = TunnelerView.controllerTls(file);
+        SSLContext tls = read.controllerTls();
         Optional<Credentials> credentials = proof.credentials(hasCertificate, url, tls);
         if (credentials.isEmpty() && !hasCertificate) {
             throw new CommandFailure(
@@ -138,17 +140,14 @@ public record Applications(ActorSystem<Void> system, ZitiContext ziti) {
                 .withRenewal(!proof.borrowed);
         if (!lasting) {
             return system -> CompletableFuture.completedStage(credentials)
-                    .thenCompose(given -> given.isPresent()
-                            ? ZitiContext.connect(system, file, given.get(), options)
-                            : ZitiContext.connect(system, file, options));
+                    .thenCompose(given -> read.connect(system, given, options));
         }
         if (credentials.isEmpty()) {
             return system -> ZitiContext.connectWhenReachable(system, identity, options);
         }
         return system -> {
             // The caller cancels this very stage to end the attempts.
-            CompletionStage<ZitiContext> login =
-                    ZitiContext.connectWhenReachable(system, file, credentials.get(), options);
+            CompletionStage<ZitiContext> login = read.connectWhenReachable(system, credentials, options);
             if (options.renewal()) {
                 var unused = login.thenAcceptAsync(ziti -> TunnelerView.of(ziti).recordControllerIds(file, identity));
             }

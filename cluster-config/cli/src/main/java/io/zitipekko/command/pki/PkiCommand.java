@@ -3,6 +3,7 @@ package io.zitipekko.command.pki;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.Subcommands;
+import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.identity.CertificateNames;
@@ -17,10 +18,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code pki create root|intermediate|server|client|node} and {@code pki renew}: the certificates of a network. */
-@Command(name = "pki", description = "Create and renew CAs and certificates.")
-@Subcommands({PkiCommand.Create.class, RenewCommand.class})
+/** {@code pki create root|intermediate|server|client|node} and its siblings: the certificates of a network. */
+@Command(name = "pki", description = "Create, renew, rotate and retire CAs and certificates.")
+@Subcommands({PkiCommand.Create.class, RenewCommand.class, RotateCommand.class, RetireCommand.class})
 public final class PkiCommand {
+    @WithoutLogin
     @Command(name = "create", description = "Create a CA, a certificate, a key or a CSR.")
     @Subcommands({
         Root.class,

@@ -1,5 +1,6 @@
 package io.zitipekko.command.pki;
 
+import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.pki.IssuedCertificate;
 import io.zitipekko.pki.PkiException;
 import io.zitipekko.transport.identity.CertificateNames;
@@ -12,6 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code pki renew}: replaces certificates by new ones with the same keys and names. */
+@WithoutLogin
 @Command(
         name = "renew",
         description = "Renew certificates, keeping their keys and any SANs that you do not change. Also works on"

@@ -21,6 +21,7 @@ import io.zitipekko.node.controller.LocalAdministrator;
 import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.node.router.RouterNode;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
@@ -213,11 +214,21 @@ final class RunningServer {
 
     /** Renews the local administrator's certificate in time, until a node ends. */
     private void keepAdministrator() throws InterruptedException, ExecutionException {
+        CertificateAuthority signer =
+                Objects.requireNonNull(running).config().settings().trust().signer();
+        long kept = System.nanoTime();
         while (!exit.isDone()) {
             try {
-                exit.get(1, TimeUnit.DAYS);
-            } catch (TimeoutException anotherDay) {
+                exit.get(2, TimeUnit.SECONDS);
+            } catch (TimeoutException stillRunning) {
                 Controller now = Objects.requireNonNull(running);
+                CertificateAuthority present = now.config().settings().trust().signer();
+                // Daily, and after a rotation of the CA.
+                if (present.equals(signer) && System.nanoTime() - kept < TimeUnit.DAYS.toNanos(1)) {
+                    continue;
+                }
+                signer = present;
+                kept = System.nanoTime();
                 try {
                     Foreground.await(new LocalAdministrator(now.config(), home.administratorFile())
                             .keep(now.node().context()));

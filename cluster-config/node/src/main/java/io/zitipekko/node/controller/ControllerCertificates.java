@@ -1,5 +1,6 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.pki.IssuedCertificate;
@@ -45,7 +46,7 @@ final class ControllerCertificates {
 
     private final List<Supplier<Identity>> identities = new ArrayList<>();
     private final List<Path> files;
-    private final X509Certificate signer;
+    private final ControllerSettings.Trust trust;
     private final Supplier<Collection<Ca>> thirdParties;
     private final Clock clock;
     private final Consumer<String> log;
@@ -60,7 +61,7 @@ final class ControllerCertificates {
         identities.add(file.settings().identity());
         file.web().forEach(web -> identities.add(web.identity()));
         this.files = file.certificates();
-        this.signer = file.settings().trust().signer().certificate();
+        this.trust = file.settings().trust();
         this.thirdParties = thirdParties;
         this.clock = clock;
         this.log = log;
@@ -87,8 +88,8 @@ final class ControllerCertificates {
         if (!late.isEmpty()) {
             ending.add("renew " + (late.size() == 1 ? "it" : "them") + command(late));
         }
-        if (endsSoon(signer, BEFORE_END_OF_SIGNER)) {
-            ending.add("signing CA '" + CertificateNames.commonName(signer) + "' " + end(signer)
+        if (endsSoon(signer(), BEFORE_END_OF_SIGNER)) {
+            ending.add("signing CA '" + CertificateNames.commonName(signer()) + "' " + end(signer())
                     + ", and nobody can enroll or renew a certificate without it: set a new CA in"
                     + " edge.enrollment.signingCert");
         }
@@ -162,12 +163,12 @@ final class ControllerCertificates {
     private boolean isFromTheFuture(X509Certificate certificate) {
         Instant now = clock.instant();
         return now.isBefore(certificate.getNotBefore().toInstant())
-                && !now.isBefore(signer.getNotBefore().toInstant());
+                && !now.isBefore(signer().getNotBefore().toInstant());
     }
 
     /** Time until the first of these certificates ends; negative afterwards. */
     Duration remaining() {
-        Instant first = signer.getNotAfter().toInstant();
+        Instant first = signer().getNotAfter().toInstant();
         for (X509Certificate one : own()) {
             Instant end = one.getNotAfter().toInstant();
             first = end.isBefore(first) ? end : first;
@@ -177,7 +178,11 @@ final class ControllerCertificates {
 
     /** Time until the signing authority ends; negative afterwards. */
     Duration remainingOfSigner() {
-        return Duration.between(clock.instant(), signer.getNotAfter().toInstant());
+        return Duration.between(clock.instant(), signer().getNotAfter().toInstant());
+    }
+
+    private X509Certificate signer() {
+        return trust.signer().certificate();
     }
 
     private Set<X509Certificate> own() {

@@ -26,6 +26,7 @@ import io.zitipekko.api.oidc.Issuers;
 import io.zitipekko.api.oidc.OidcContext;
 import io.zitipekko.api.oidc.RedirectRules;
 import io.zitipekko.api.page.PageRoutes;
+import io.zitipekko.api.retirement.RetirementRoutes;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.agent.AgentSocket;
@@ -382,6 +383,7 @@ public final class ControllerNode {
         List<ApiRoutes> others = others(web, metrics.filter(m -> web.bindings().contains("metrics")), api, snapshots);
         others.addAll(
                 DiagnosisRoutes.routes(web.bindings(), controller.running().diagnosis(), client));
+        others.addAll(RetirementRoutes.routes(web.bindings(), api, settings));
         // An operator's own page keeps its path.
         if (web.bindings().contains("edge-management")
                 && web.pages().stream().noneMatch(page -> page.path().equals(DashboardRoutes.PATH))) {

@@ -31,6 +31,7 @@ import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.identity.ServerChain;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -116,6 +118,12 @@ final class ControllerSystem {
                     file.settings().nodeId());
         } catch (RaftLogException e) {
             return CompletableFuture.failedFuture(e);
+        }
+        try {
+            // The cluster port opens before the model does.
+            file.settings().retirements().keepIn(file.dataDir().resolve("retired-keys"), ForkJoinPool.commonPool());
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(new NodeException(String.valueOf(e.getMessage()), e));
         }
         MemberEndpoint door =
                 new MemberEndpoint(file.settings().identity(), file.settings().trustDomain(), former);

@@ -21,6 +21,7 @@ import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.identity.trust.Descent;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
@@ -138,6 +139,7 @@ public record LocalAdministrator(ControllerConfig config, Path file) {
         try {
             String chain = ZitiIdentityFile.read(file).cert();
             return !due
+                    && Descent.issued(config.settings().trust().signer().certificate(), leaf)
                     && !now.isBefore(leaf.getNotBefore().toInstant())
                     && chain != null
                     && chain.startsWith("pem:" + stored.pem());

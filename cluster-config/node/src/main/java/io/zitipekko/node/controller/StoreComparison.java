@@ -15,6 +15,7 @@ import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
+import io.zitipekko.actors.model.type.RetiredRouters;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.RouterExclusions;
 import io.zitipekko.actors.model.type.Sessions;
@@ -46,7 +47,8 @@ public final class StoreComparison {
             Revocations.TYPE,
             RouterExclusions.TYPE,
             Controllers.TYPE,
-            RemovedControllers.TYPE);
+            RemovedControllers.TYPE,
+            RetiredRouters.TYPE);
 
     private static final Set<String> FIELDS_OF_PROGRAMS =
             Set.of("meta", "envInfo", "sdkInfo", "ctrlChanListeners", "jwt", "lastStep", "wrongCodes", "pausedUntil");

@@ -17,10 +17,13 @@ import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.engine.NativeTls;
 import io.zitipekko.version.ProductVersion;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
@@ -62,6 +65,15 @@ public final class RouterNode {
         if (controllers.isEmpty()) {
             return CompletableFuture.failedFuture(new NodeException("ctrl.endpoint is missing, and "
                     + settings.controllers().endpointsFile() + " lists no controller either"));
+        }
+        try {
+            settings.identity()
+                    .get()
+                    .anchors()
+                    .retirements()
+                    .keepIn(Path.of(settings.controllers().endpointsFile() + ".retired"), ForkJoinPool.commonPool());
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(new NodeException(String.valueOf(e.getMessage()), e));
         }
         CertificateFiles certificates = settings.identity() instanceof ReloadingIdentity files
                 ? RouterCertificateFiles.open(files)

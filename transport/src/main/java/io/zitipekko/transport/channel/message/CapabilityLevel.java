@@ -26,6 +26,7 @@ public enum CapabilityLevel {
      * Release 0.3.0, in which trust can be withdrawn. A controller applies the allowed names of routers and fleets.
      * A controller knows strict mode and bound legacy sessions, and a router takes digests of legacy tokens.
      * A router confirms its exclusion, and a controller stores that.
+     * A controller knows retired keys and routers, and sends them to routers.
      */
     GUARDED(4);
 

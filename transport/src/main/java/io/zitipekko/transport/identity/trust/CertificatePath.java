@@ -20,6 +20,7 @@ import java.util.Date;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x509.Extension;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Searches for one path from a leaf to any trust anchor, within a limit on length and on attempts.
  * Names and key ids suggest a path. The JDK's PKIX validator then judges the whole path: signatures, basic constraints,
  * key usage, path lengths, name constraints, unknown critical extensions. This class adds the checks of the anchor
- * itself, which the JDK leaves out. Signatures are costly, so each path is verified only once its names fit.
+ * itself, which the JDK leaves out, and refuses each path with a retired key. Signatures are costly, so each path is verified only once its names fit.
  *
  * <p>The JDK's own path builder is unsuitable: it has no limit on attempts, so a peer could make it search for long,
  * and it applies a single date to all certificates of a path.
@@ -57,6 +58,9 @@ public final class CertificatePath {
     private String reason;
     /** Validity of the issuers on the path that held. */
     private Validity issuersValid = Validity.ALWAYS;
+
+    /** Set once a path had a retired key. That tells more than the failures of later paths. */
+    private @Nullable String retired;
 
     private CertificatePath(
             TrustAnchors anchors,
@@ -131,8 +135,8 @@ public final class CertificatePath {
         Deque<X509Certificate> path = new ArrayDeque<>();
         path.addLast(leaf);
         if (!search.isTrustedItself(leaf) && !search.reachesAnchor(path)) {
-            throw new UntrustedPeerException(
-                    "certificate '" + leaf.getSubjectX500Principal() + "' is not trusted: " + search.reason);
+            throw new UntrustedPeerException("certificate '" + leaf.getSubjectX500Principal() + "' is not trusted: "
+                    + (search.retired == null ? search.reason : search.retired));
         }
         return search.issuersValid;
     }
@@ -158,7 +162,7 @@ public final class CertificatePath {
     }
 
     private boolean isTrustedItself(X509Certificate leaf) {
-        if (!anchors.contains(leaf)) {
+        if (!anchors.contains(leaf) || isRetired(List.of(leaf))) {
             return false;
         }
         if (leafDatesCount && !isValidAt(leaf, now)) {
@@ -166,6 +170,12 @@ public final class CertificatePath {
             return false;
         }
         return true;
+    }
+
+    private boolean isRetired(List<X509Certificate> certificates) {
+        Optional<String> refusal = anchors.retiredIn(certificates);
+        retired = refusal.orElse(retired);
+        return refusal.isPresent();
     }
 
     private boolean reachesAnchor(Deque<X509Certificate> path) {
@@ -227,6 +237,9 @@ public final class CertificatePath {
         X509Certificate leaf = path.get(0);
         List<X509Certificate> issuers = new ArrayList<>(path.subList(1, path.size()));
         issuers.add(anchor);
+        if (isRetired(path) || isRetired(List.of(anchor))) {
+            return false;
+        }
         for (X509Certificate issuer : issuers) {
             if (!isValidAt(issuer, now)) {
                 reason = datesReason(issuer);

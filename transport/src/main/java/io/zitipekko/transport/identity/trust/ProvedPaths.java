@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Verifies peers that connect again and again, as {@link LeafVerifier} does. Checking the signatures of a chain costs a
  * millisecond, so this class remembers chains that led to an anchor. An expired leaf passes, because each session judges
- * the expiry of its certificate later. The result depends on three things:
+ * the expiry of its certificate later. The result depends on four things:
  *
  * <ul>
  *   <li>the presented certificates: the cache key is SHA-256 over all of them, in their order;
  *   <li>the anchors and the intermediates, which are fixed for the lifetime of this object;
+ *   <li>the retirements of the anchors: a path is checked again when they have changed;
  *   <li>the dates of the issuers on the path, anchor included, which are checked each time.
  * </ul>
  *
@@ -31,7 +32,9 @@ public final class ProvedPaths {
 
     private final TrustAnchors anchors;
     private final List<X509Certificate> intermediates;
-    private final Map<String, CertificatePath.Validity> proved;
+    private final Map<String, Proved> proved;
+
+    private record Proved(CertificatePath.Validity issuers, String retirements) {}
 
     public ProvedPaths(TrustAnchors anchors) {
         this(anchors, List.of());
@@ -49,7 +52,7 @@ public final class ProvedPaths {
             private static final long serialVersionUID = 1L;
 
             @Override
-            protected boolean removeEldestEntry(Map.Entry<String, CertificatePath.Validity> eldest) {
+            protected boolean removeEldestEntry(Map.Entry<String, Proved> eldest) {
                 return size() > remembered;
             }
         };
@@ -59,25 +62,28 @@ public final class ProvedPaths {
     public PeerIdentity verifyIgnoringLeafDates(PresentedCertificates presented, Instant now)
             throws UntrustedPeerException {
         String key = digest(presented.chain());
-        CertificatePath.Validity known = get(key);
-        if (known != null && known.holdsAt(now)) {
+        String retirements = anchors.retirements().get().digest();
+        Proved known = get(key);
+        if (known != null
+                && known.retirements().equals(retirements)
+                && known.issuers().holdsAt(now)) {
             return LeafVerifier.proved(presented);
         }
         CertificatePath.Validity issuers = CertificatePath.check(presented, anchors, intermediates, now, false);
         PeerIdentity peer = LeafVerifier.proved(presented);
-        put(key, issuers);
+        put(key, new Proved(issuers, retirements));
         return peer;
     }
 
-    private CertificatePath.@Nullable Validity get(String key) {
+    private @Nullable Proved get(String key) {
         synchronized (proved) {
             return proved.get(key);
         }
     }
 
-    private void put(String key, CertificatePath.Validity validity) {
+    private void put(String key, Proved path) {
         synchronized (proved) {
-            proved.put(key, validity);
+            proved.put(key, path);
         }
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.transport.tls.listener;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.ServerChain;
+import io.zitipekko.transport.tls.DialedServer;
 import io.zitipekko.transport.tls.ServerChainChoice;
 import io.zitipekko.transport.tls.SslEngines;
 import io.zitipekko.transport.tls.TlsPeer;
@@ -53,10 +54,13 @@ public final class CarriedTls {
             Supplier<Identity> identity,
             List<String> alpn,
             Duration timeout) {
-        return TlsStage.of(() -> SslEngines.client(identity.get(), address.host(), address.port(), alpn), timeout)
-                .join(carrier, (lifecycle, carried) -> lifecycle
-                        .handshake()
-                        .thenApply(done -> TlsPeer.of(remote, local, done)));
+        Identity own = identity.get();
+        return TlsStage.of(() -> SslEngines.client(own, address.host(), address.port(), alpn), timeout)
+                .join(carrier, (lifecycle, carried) -> {
+                    // A carrier serves for one handshake only.
+                    DialedServer.watch(lifecycle, () -> own, () -> CompletableFuture.completedStage(List.of()));
+                    return lifecycle.handshake().thenApply(done -> TlsPeer.of(remote, local, done));
+                });
     }
 
     /**

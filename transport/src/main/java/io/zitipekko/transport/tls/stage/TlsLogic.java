@@ -56,6 +56,7 @@ final class TlsLogic extends TimerGraphStageLogic {
     private final CompletableFuture<TlsHandshake> handshake;
     private final CompletableFuture<Done> terminated;
     private final AsyncCallback<Optional<Throwable>> tasksDone = createAsyncCallback(this::onTasksDone);
+    final AsyncCallback<Throwable> aborted = createAsyncCallback(this::abort);
 
     private final RecordInput input = new RecordInput();
     private final OutboundQueue outbound = new OutboundQueue();

@@ -122,6 +122,7 @@ public final class TlsStage
     public Pair<GraphStageLogic, TlsLifecycle> createLogicAndMaterializedValuePair(Attributes attributes) {
         CompletableFuture<TlsHandshake> handshake = new CompletableFuture<>();
         CompletableFuture<Done> terminated = new CompletableFuture<>();
-        return Pair.create(new TlsLogic(this, handshake, terminated), new TlsLifecycle(handshake, terminated));
+        TlsLogic logic = new TlsLogic(this, handshake, terminated);
+        return Pair.create(logic, new TlsLifecycle(handshake, terminated, logic.aborted::invoke));
     }
 }

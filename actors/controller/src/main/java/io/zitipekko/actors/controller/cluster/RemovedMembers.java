@@ -4,8 +4,11 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.RemovedController;
 import io.zitipekko.actors.model.id.ControllerId;
 import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.RemovedControllers;
+import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.text.ProgramName;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +68,18 @@ public final class RemovedMembers {
                 .filter(removed -> !removed.beingAdded() && !removed.equals(outdated.get(id)))
                 .map(removed -> "controller '" + id + "' was removed from the cluster: to add it again, run '"
                         + ProgramName.typed() + " agent cluster add' on a cluster member");
+    }
+
+    /** The certificate that each member uses, as far as the model is open. */
+    public List<X509Certificate> presentCertificates() {
+        Supplier<ModelView> views = model;
+        return views == null
+                ? List.of()
+                : views.get().all(Controllers.TYPE).stream()
+                        .flatMap(
+                                controller -> controller.certificates().stream().limit(1))
+                        .map(certificate -> Pem.certificates(certificate.pem()).get(0))
+                        .toList();
     }
 
     /** The controllers that this one refuses now. */

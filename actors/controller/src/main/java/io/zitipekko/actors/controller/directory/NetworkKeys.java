@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.directory;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.RetiredKeys;
 import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.actors.token.TrustedKeys;
 import io.zitipekko.transport.identity.Fingerprint;
@@ -37,6 +38,10 @@ public final class NetworkKeys implements TrustedKeys {
 
     @Override
     public Optional<PublicKey> key(Fingerprint kid) {
+        return listed(kid).filter(key -> !RetiredKeys.has(model.view(), key));
+    }
+
+    private Optional<PublicKey> listed(Fingerprint kid) {
         return own.key(kid).or(() -> controllers(kid)
                 .flatMap(controller -> controller.certificates().stream())
                 .filter(certificate -> certificate.fingerprint().equals(kid))
@@ -79,7 +84,9 @@ public final class NetworkKeys implements TrustedKeys {
                     .certificates()
                     .forEach(certificate -> all.putIfAbsent(certificate.fingerprint(), certificate(certificate)));
         }
-        return List.copyOf(all.values());
+        return all.values().stream()
+                .filter(certificate -> !RetiredKeys.has(model.view(), certificate.getPublicKey()))
+                .toList();
     }
 
     private X509Certificate certificate(Controller.SigningCertificate certificate) {

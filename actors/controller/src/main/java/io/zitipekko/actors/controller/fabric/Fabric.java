@@ -15,6 +15,7 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.DialCounts;
 import io.zitipekko.actors.controller.fabric.control.ControlAcceptor;
 import io.zitipekko.actors.controller.fabric.control.ControllerList;
 import io.zitipekko.actors.controller.fabric.control.FabricActors;
+import io.zitipekko.actors.controller.fabric.control.RetirementList;
 import io.zitipekko.actors.controller.fabric.control.RouterRelay;
 import io.zitipekko.actors.controller.fabric.control.Routers;
 import io.zitipekko.actors.controller.fabric.control.request.CircuitReports;
@@ -138,6 +139,7 @@ public record Fabric(
                         ClusterEventPublisher.INTERVAL,
                         () -> controllers.look(clock.instant()),
                         system.executionContext());
+        RetirementList.follow(state);
         // Routers learn of lost rights before anything else happens.
         model.subscribe(commit -> {
             dataModel.tell(new DataModelPublisher.Committed(commit));

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.login;
 
 import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertificateAuthority;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -17,30 +19,55 @@ import java.util.stream.Stream;
  *
  * @param trustDomain host part of the SPIFFE ids in new certificates
  * @param bundle certificates that this controller trusts
- * @param signing signs the certificates of enrolling identities and routers
+ * @param signers gives the present {@link #signing} CA
  * @param servers further authorities that clients need to verify the HTTP servers of this controller. They verify no
  *     client
+ * @param retirements what these authorities no longer vouch for
  */
 public record NetworkCa(
-        String trustDomain, List<X509Certificate> bundle, CertificateAuthority signing, List<X509Certificate> servers) {
+        String trustDomain,
+        List<X509Certificate> bundle,
+        Supplier<CertificateAuthority> signers,
+        List<X509Certificate> servers,
+        KnownRetirements retirements) {
     public NetworkCa {
         bundle = List.copyOf(bundle);
         servers = List.copyOf(servers);
     }
 
+    /** Authorities that never change, and of which nothing is retired. */
+    public NetworkCa(
+            String trustDomain,
+            List<X509Certificate> bundle,
+            CertificateAuthority signing,
+            List<X509Certificate> servers) {
+        this(trustDomain, bundle, () -> signing, servers, new KnownRetirements());
+    }
+
     public static NetworkCa of(ControllerSettings settings) {
         ControllerSettings.Trust trust = settings.trust();
-        return new NetworkCa(settings.trustDomain(), trust.caBundle(), trust.signer(), trust.serverAuthorities());
+        return new NetworkCa(
+                settings.trustDomain(),
+                trust.caBundle(),
+                trust.signers(),
+                trust.serverAuthorities(),
+                settings.retirements());
+    }
+
+    /** Signs the certificates of enrolling identities and routers. */
+    public CertificateAuthority signing() {
+        return signers.get();
     }
 
     /** The self-signed certificates. The chain of a client normally ends at one of them. */
     public TrustAnchors roots() {
-        return TrustAnchors.of(all().stream().filter(NetworkCa::selfIssued).toList());
+        return TrustAnchors.of(all().stream().filter(NetworkCa::selfIssued).toList())
+                .with(retirements);
     }
 
     /** Roots and intermediates. With them a client is also verified if it sent only its leaf. */
     public TrustAnchors rootsAndIntermediates() {
-        return TrustAnchors.of(all());
+        return TrustAnchors.of(all()).with(retirements);
     }
 
     /** The authorities that clients and routers are told, as {@code /.well-known/est/cacerts} returns them: roots last. */
@@ -65,7 +92,7 @@ public record NetworkCa(
 
     private List<X509Certificate> all() {
         Set<X509Certificate> all = new LinkedHashSet<>(bundle);
-        all.addAll(signing.chain());
+        all.addAll(signing().chain());
         return new ArrayList<>(all);
     }
 

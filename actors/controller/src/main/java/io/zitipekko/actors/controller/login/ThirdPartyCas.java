@@ -4,6 +4,9 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.id.CaId;
 import io.zitipekko.actors.model.type.Cas;
+import io.zitipekko.actors.model.type.RetiredKeys;
+import io.zitipekko.transport.identity.KnownRetirements;
+import io.zitipekko.transport.identity.Retirements;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
@@ -23,7 +26,7 @@ import java.util.function.Predicate;
  * verified paths are forgotten. Thread-safe.
  */
 public final class ThirdPartyCas {
-    private static final Known NONE = new Known(List.of(), new ProvedPaths(TrustAnchors.none()), List.of());
+    private static final Known NONE = new Known(List.of(), 0, new ProvedPaths(TrustAnchors.none()), List.of());
 
     /** A verified certificate, and the authority that issued it. */
     public record Proved(PeerIdentity peer, CaId ca) {}
@@ -33,16 +36,24 @@ public final class ThirdPartyCas {
     private record AllowedCa(CaId ca, ProvedPaths paths) {}
 
     /** @param any verifies with all authorities together, so that an unknown certificate is refused after one check */
-    private record Known(List<Anchor> anchors, ProvedPaths any, List<AllowedCa> authorities) {
-        static Known of(List<Anchor> anchors) {
+    private record Known(List<Anchor> anchors, int retiredKeys, ProvedPaths any, List<AllowedCa> authorities) {
+        static Known of(List<Anchor> anchors, ModelView view) {
+            KnownRetirements retired = new KnownRetirements();
+            retired.learn(new Retirements(RetiredKeys.list(view).keys(), List.of()));
             List<X509Certificate> all = new ArrayList<>();
             List<AllowedCa> authorities = new ArrayList<>();
             for (Anchor anchor : anchors) {
                 X509Certificate certificate = Pem.certificates(anchor.pem()).get(0);
                 all.add(certificate);
-                authorities.add(new AllowedCa(anchor.ca(), new ProvedPaths(TrustAnchors.of(List.of(certificate)))));
+                authorities.add(new AllowedCa(
+                        anchor.ca(),
+                        new ProvedPaths(TrustAnchors.of(List.of(certificate)).with(retired))));
             }
-            return new Known(anchors, new ProvedPaths(TrustAnchors.of(all)), List.copyOf(authorities));
+            return new Known(
+                    anchors,
+                    view.count(RetiredKeys.TYPE),
+                    new ProvedPaths(TrustAnchors.of(all).with(retired)),
+                    List.copyOf(authorities));
         }
     }
 
@@ -95,10 +106,11 @@ public final class ThirdPartyCas {
                 .sorted(Comparator.comparing(anchor -> anchor.ca().value()))
                 .toList();
         Known last = known;
-        if (last.anchors().equals(anchors)) {
+        // Retired keys are only added, so their number tells a change.
+        if (last.anchors().equals(anchors) && last.retiredKeys() == view.count(RetiredKeys.TYPE)) {
             return last;
         }
-        Known next = Known.of(anchors);
+        Known next = Known.of(anchors, view);
         known = next;
         return next;
     }

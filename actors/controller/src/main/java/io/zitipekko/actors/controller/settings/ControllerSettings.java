@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.entity.Controller.ApiAddress;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -89,6 +90,11 @@ public record ControllerSettings(
                 Optional.empty());
     }
 
+    /** The retired keys and routers, which limit every check of a certificate at this controller. */
+    public KnownRetirements retirements() {
+        return identity.get().anchors().retirements();
+    }
+
     /**
      * @param bindHost interface to listen on
      * @param bindPort 0 for any free port
@@ -114,17 +120,29 @@ public record ControllerSettings(
     }
 
     /**
-     * @param signer issues certificates for identities, routers and API sessions
+     * @param signers gives the present {@link #signer}
      * @param caBundle all CA certificates that the controller trusts. The certificates of routers and first-party
      *     identities must have a path to one of them
      * @param serverAuthorities further authorities that clients need to verify the HTTP servers of this controller. The
      *     controller itself accepts nobody because of them
      */
     public record Trust(
-            CertificateAuthority signer, List<X509Certificate> caBundle, List<X509Certificate> serverAuthorities) {
+            Supplier<CertificateAuthority> signers,
+            List<X509Certificate> caBundle,
+            List<X509Certificate> serverAuthorities) {
         public Trust {
             caBundle = List.copyOf(caBundle);
             serverAuthorities = List.copyOf(serverAuthorities);
+        }
+
+        public Trust(
+                CertificateAuthority signer, List<X509Certificate> caBundle, List<X509Certificate> serverAuthorities) {
+            this(() -> signer, caBundle, serverAuthorities);
+        }
+
+        /** Issues certificates for identities, routers and API sessions. A rotation replaces it. */
+        public CertificateAuthority signer() {
+            return signers.get();
         }
     }
 

@@ -74,6 +74,17 @@ public record EdgeRouter(
                 .build();
     }
 
+    /** The same router, which must enroll again. */
+    public EdgeRouter withoutCertificate(Instant now) {
+        return with().meta(meta.touched(now))
+                .verified(false)
+                .fingerprint(null)
+                .certPem(null)
+                .unverifiedFingerprint(null)
+                .unverifiedCertPem(null)
+                .build();
+    }
+
     /** The same router with a renewed certificate that it has not confirmed yet. */
     public EdgeRouter withUnverifiedCertificate(Fingerprint leaf, String pem, Instant now) {
         return with().meta(meta.touched(now))

@@ -35,6 +35,11 @@ public final class Authenticators {
         @Override
         public void check(Authenticator authenticator, @Nullable Authenticator before, Entities entities) {
             Authenticators.check(authenticator, before);
+            if (authenticator.credential() instanceof Authenticator.Certificate now) {
+                Authenticator.Certificate was = before == null ? null : (Authenticator.Certificate) before.credential();
+                RetiredKeys.checkCertificate(now.pem(), was == null ? null : was.pem(), entities);
+                RetiredKeys.checkCertificate(now.pendingPem(), was == null ? null : was.pendingPem(), entities);
+            }
         }
 
         /** Access tokens of log-ins with this authenticator are not stored, so a revocation ends them. */

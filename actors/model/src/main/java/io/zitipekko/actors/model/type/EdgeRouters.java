@@ -74,6 +74,9 @@ public final class EdgeRouters {
             Configs.checkAttached(router.configs(), "router", entities);
             checkEdge(router, before);
             AllowedNames.check(router.allowedNames(), before == null ? List.of() : before.allowedNames(), entities);
+            RetiredKeys.checkCertificate(router.certPem(), before == null ? null : before.certPem(), entities);
+            RetiredKeys.checkCertificate(
+                    router.unverifiedCertPem(), before == null ? null : before.unverifiedCertPem(), entities);
             FleetId fleet = router.fleet();
             if (fleet != null && (before == null || !fleet.equals(before.fleet()))) {
                 checkRoom(fleet, entities);
@@ -112,6 +115,7 @@ public final class EdgeRouters {
         @Override
         public List<Change> onPut(EdgeRouter router, @Nullable EdgeRouter before, Entities entities) {
             List<Change> changes = new ArrayList<>(RouterExclusions.following(before, router, entities));
+            changes.addAll(RetiredRouters.ofCreated(router, entities));
             changes.addAll(
                     router.tunnelerEnabled()
                             ? RouterTwin.present(router, entities)
@@ -123,6 +127,7 @@ public final class EdgeRouters {
         public List<Change> onDelete(EdgeRouter router, Entities entities) {
             List<Change> changes = new ArrayList<>(RouterTwin.absent(router, entities));
             changes.addAll(RouterExclusions.following(router, null, entities));
+            changes.addAll(RetiredRouters.ofDeleted(router, entities));
             return changes;
         }
     }

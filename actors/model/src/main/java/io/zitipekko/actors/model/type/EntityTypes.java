@@ -42,7 +42,9 @@ public final class EntityTypes {
             RemovedControllers.TYPE,
             RouterExclusions.TYPE,
             EnrollmentKeys.TYPE,
-            StrictModes.TYPE);
+            StrictModes.TYPE,
+            RetiredKeys.TYPE,
+            RetiredRouters.TYPE);
 
     private static final Map<String, EntityType<?>> BY_NAME = byName();
     private static final Map<EntityType<?>, List<Referrer<?>>> REFERRERS = referrersByTarget();

@@ -1,6 +1,5 @@
 package io.zitipekko.actors.router.edge;
 
-import io.zitipekko.actors.router.ControllerClient;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -15,13 +14,21 @@ import io.zitipekko.transport.edge.EdgeHeader;
 final class ControllerHint {
     private ControllerHint() {}
 
-    static void send(Channel sdk, ControllerClient controllers) {
+    static void send(Channel sdk, EdgeParts parts) {
         if (!sdk.handshake().headers().bool(EdgeHeader.WANTS_CONTROLLERS) || sdk.isClosed()) {
             return;
         }
-        Message hint = Message.of(EdgeContentType.CONTROLLERS, Headers.EMPTY, String.join("\n", controllers.members()));
+        String retirements = parts.retirements().get().digest();
+        Message hint = Message.of(
+                EdgeContentType.CONTROLLERS,
+                retirements.isEmpty()
+                        ? Headers.EMPTY
+                        : Headers.builder()
+                                .string(EdgeHeader.RETIREMENTS, retirements)
+                                .build(),
+                String.join("\n", parts.controllers().members()));
         if (!sdk.offer(Lane.HIGH, hint)) {
-            sdk.whenWritable(Lane.HIGH, () -> send(sdk, controllers));
+            sdk.whenWritable(Lane.HIGH, () -> send(sdk, parts));
         }
     }
 }

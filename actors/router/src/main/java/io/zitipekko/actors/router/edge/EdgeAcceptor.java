@@ -143,7 +143,7 @@ final class EdgeAcceptor implements ChannelAcceptor {
                             } else {
                                 connection.authenticated(session.get());
                                 channel.resumeReading();
-                                ControllerHint.send(channel, services.parts().controllers());
+                                ControllerHint.send(channel, services.parts());
                             }
                         },
                         services.parts().executor());

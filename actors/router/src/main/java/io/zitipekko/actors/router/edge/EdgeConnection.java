@@ -375,7 +375,8 @@ public final class EdgeConnection implements ChannelHandler, HostChannel, LogSub
 
     /** Closes the channel if its certificate or its session is no longer trusted, after keys have changed. */
     public void checkTrust() {
-        if (services.certificates().admits(channel.peer().certificates())) {
+        boolean listed = session().filter(EdgeSession::listed).isPresent();
+        if (services.certificates().keeps(channel.peer().certificates(), listed)) {
             checkSession();
         } else {
             close("client certificate is no longer trusted");

@@ -125,7 +125,12 @@ public final class EdgeSide implements AutoCloseable {
         // The parent must notice if the guard or the table of terminators fails.
         parent.watch(hosted);
         parent.watch(guard);
+        Runnable hint = () -> registry.all().forEach(connection -> ControllerHint.send(connection.channel(), parts));
         List<Registration> registrations = List.of(
+                parts.retirements().onChange(() -> {
+                    guard.tell(new AccessGuard.Retired());
+                    hint.run();
+                })::run,
                 parts.model().onChange(change -> guard.tell(new AccessGuard.ModelChanged(change))),
                 parts.apiSessions().listen(new ApiSessionTable.Listener() {
                     @Override
@@ -147,8 +152,7 @@ public final class EdgeSide implements AutoCloseable {
 
                     @Override
                     public void onMembersChanged() {
-                        registry.all()
-                                .forEach(connection -> ControllerHint.send(connection.channel(), parts.controllers()));
+                        hint.run();
                     }
                 }));
         EdgeServices services = new EdgeServices(

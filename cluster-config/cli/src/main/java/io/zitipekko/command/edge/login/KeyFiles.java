@@ -6,6 +6,7 @@ import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
@@ -52,7 +53,7 @@ record KeyFiles(String identity, String certificate, String key) {
     SSLContext tls(String caPem, ControllerCheck check) {
         return isEmpty()
                 ? SslContexts.anonymousClientOfControllers(
-                        TrustAnchors.of(Pem.certificates(caPem)), Clock.systemUTC(), check)
+                        TrustAnchors.of(Pem.certificates(caPem)).with(retirements()), Clock.systemUTC(), check)
                 : SslContexts.client(load(caPem).dialingControllers(check));
     }
 
@@ -62,12 +63,16 @@ record KeyFiles(String identity, String certificate, String key) {
             IdentityConfig config = identity.isEmpty()
                     ? IdentityConfig.client(certificate, key, "pem:" + caPem)
                     : ofIdentityFile(caPem);
-            return Identity.load(config);
+            return Identity.load(config).withRetirements(retirements());
         } catch (IOException e) {
             throw new CommandFailure(source + " cannot be read: " + Explanation.of(e), e);
         } catch (InvalidIdentityException e) {
             throw new CommandFailure("the certificate in " + source + " cannot be used: " + Explanation.of(e), e);
         }
+    }
+
+    private static KnownRetirements retirements() {
+        return LoginFiles.retirements(LoginFiles.selected());
     }
 
     private IdentityConfig ofIdentityFile(String caPem) throws IOException {

@@ -2,6 +2,7 @@ package io.zitipekko.command.edge.login;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
 import java.io.IOException;
@@ -42,6 +43,17 @@ final class LoginFiles {
 
     static Path of(String name) {
         return folder().resolve(checked(name).equals(DEFAULT) ? "ziti-pekko.json" : "ziti-pekko." + name + ".json");
+    }
+
+    /** What the network of a login has retired. The file outlasts a logout, so that it protects the next password. */
+    static KnownRetirements retirements(String name) {
+        KnownRetirements known = new KnownRetirements();
+        try {
+            known.keepIn(Path.of(of(name) + ".retired"), Runnable::run);
+        } catch (IOException e) {
+            throw new CommandFailure(String.valueOf(e.getMessage()), e);
+        }
+        return known;
     }
 
     private static String checked(String name) {

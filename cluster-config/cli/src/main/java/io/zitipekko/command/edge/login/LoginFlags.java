@@ -18,7 +18,6 @@ import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
-import io.zitipekko.transport.tls.SslContexts;
 import java.io.Console;
 import java.io.IOException;
 import java.net.URI;
@@ -80,7 +79,7 @@ public final class LoginFlags {
     /** A controller, and the CAs that its certificate must come from. */
     public record Site(String url, String caPem) {
         public SSLContext tls() {
-            return SslContexts.anonymousClientOfControllers(caPem);
+            return KeyFiles.NONE.tls(caPem, ControllerCheck.of(caPem));
         }
     }
 

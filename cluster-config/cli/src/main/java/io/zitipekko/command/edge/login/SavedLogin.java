@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.login;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTParser;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.management.ManagementClient;
@@ -15,6 +16,7 @@ import io.zitipekko.sdk.login.LoginOptions;
 import io.zitipekko.sdk.login.SecondTokens;
 import io.zitipekko.transport.identity.ControllerCheck;
 import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.Retirements;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.ProgramName;
@@ -250,6 +252,7 @@ public record SavedLogin(
                 return;
             }
             Files.setLastModifiedTime(file(), FileTime.from(now));
+            learnRetirements(client);
             List<String> present = client.controllers();
             SavedLogin saved = load(name);
             if (!saved.controllers().containsAll(present)) {
@@ -368,7 +371,9 @@ public record SavedLogin(
     /** This log-in with the addresses of the network's other controllers, if the user may read them. */
     SavedLogin withOthers() {
         try {
-            List<String> known = client(tls()).controllers();
+            ManagementClient client = client(tls());
+            learnRetirements(client);
+            List<String> known = client.controllers();
             return with(known.stream().filter(other -> !other.equals(url)).toList());
         } catch (ManagementException e) {
             LOG.debug("cannot list the other controllers: {}", e.getMessage());
@@ -485,6 +490,18 @@ public record SavedLogin(
 
     void save() {
         PkiFolder.write(file(), LoginJson.of(this), "rw-------");
+    }
+
+    /** Saves the network's retired keys, so that later commands refuse a server that has one. */
+    public void learnRetirements(ManagementClient client) {
+        try {
+            JsonNode list = client.getIfPresent("retirements").path("list");
+            if (list.isTextual()) {
+                LoginFiles.retirements(name).learn(Retirements.parse(list.asText()));
+            }
+        } catch (ManagementException | IllegalArgumentException e) {
+            LOG.debug("cannot update the retired keys: {}", e.getMessage());
+        }
     }
 
     @Override

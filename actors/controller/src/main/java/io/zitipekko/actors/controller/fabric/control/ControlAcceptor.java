@@ -150,7 +150,10 @@ public final class ControlAcceptor implements ChannelAcceptor {
             return new HelloAnswer.Drop("missing or invalid router id");
         }
         RouterId id = new RouterId(hello.token());
-        Optional<String> refusal = refusal(id, identity);
+        // The anchors themselves ignore the retirements, so that a deleted router can still learn of its dismissal.
+        Optional<String> refusal = refusal(id, identity)
+                .or(() -> anchors.with(state.settings().retirements())
+                        .retiredIn(peer.certificates().chain()));
         if (opensChannel(headers)
                 && state.routers()
                         .connectedWithin(id, state.settings().network().routerConnectChurnLimit(), state.now())) {

@@ -124,6 +124,7 @@ public final class RouterActor extends AbstractBehavior<RouterActor.Command> {
             sendServerHello();
         }
         ControllerList.send(state, router);
+        RetirementList.send(state, List.of(router));
         state.settings()
                 .control()
                 .moved()

@@ -24,6 +24,7 @@ import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureChecks;
+import io.zitipekko.actors.model.type.RetiredKeys;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
@@ -240,6 +241,8 @@ final class DataModelChange {
                 authorityChanged(change);
             } else if (change.type() == Controllers.TYPE) {
                 controllerChanged(change);
+            } else if (change.type() == RetiredKeys.TYPE) {
+                removedKeys.addAll(keys.retired(before, after));
             } else if (change.type() == Revocations.TYPE) {
                 entityChanged(Revocations.TYPE, change, DataModelEvents::revocation, revocations::add);
             }

@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.RetiredKeys;
 import io.zitipekko.transport.control.proto.edge.DataState;
 import io.zitipekko.transport.control.proto.edge.DataState.PublicKey.Format;
 import io.zitipekko.transport.control.proto.edge.DataState.PublicKey.Usage;
@@ -63,7 +64,24 @@ final class DataModelKeys {
                 .filter(Ca::admitsLogIn)
                 .flatMap(ca -> event(DataState.Action.CREATE, ca).stream())
                 .forEach(events::add);
+        events.removeIf(event -> isRetired(event, view));
         return events;
+    }
+
+    /** Removes the keys that a commit has retired. OpenZiti's routers understand that too. */
+    List<DataState.Event> retired(ModelView before, ModelView after) {
+        return events(before).stream()
+                .filter(event -> isRetired(event, after))
+                .map(event -> event(DataState.Action.DELETE, event.getPublicKey()))
+                .toList();
+    }
+
+    private static boolean isRetired(DataState.Event event, ModelView view) {
+        return view.count(RetiredKeys.TYPE) > 0
+                && RetiredKeys.has(
+                        view,
+                        Pem.certificate(event.getPublicKey().getData().toByteArray())
+                                .getPublicKey());
     }
 
     /**

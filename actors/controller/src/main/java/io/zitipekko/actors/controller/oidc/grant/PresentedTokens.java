@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.RetiredKeys;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcTokens;
@@ -143,6 +144,7 @@ record PresentedTokens(Model model, OidcTokens tokens, InstantSource clock) {
         X509Certificate leaf = presented.leaf().orElse(null);
         return leaf != null
                 && claims.certFingerprints().contains(Fingerprint.of(leaf))
+                && !RetiredKeys.has(model.view(), leaf.getPublicKey())
                 && (claims.expiredCertificates()
                         || !now.isAfter(leaf.getNotAfter().toInstant()));
     }

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.raft.artery;
 
 import io.zitipekko.actors.controller.cluster.RemovedMembers;
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.tls.RetiringEngine;
 import io.zitipekko.transport.tls.SslEngines;
 import io.zitipekko.transport.tls.UnprovedPeers;
 import java.security.cert.CertificateException;
@@ -87,7 +88,12 @@ public final class ArteryTls implements SSLEngineProvider {
     }
 
     private WatchedEngine engine(boolean dials, String hostname, int port) {
-        return new WatchedEngine(SslEngines.mutual(identity.get(), trust, dials, hostname, port), trust, silent);
+        Identity own = identity.get();
+        return new WatchedEngine(
+                new RetiringEngine(
+                        SslEngines.mutual(own, trust, dials, hostname, port), own.anchors(), trust::isCertifiedAgain),
+                trust,
+                silent);
     }
 
     /** Checks the peer again at the end of the handshake, because its CA may have lost its trust meanwhile. */

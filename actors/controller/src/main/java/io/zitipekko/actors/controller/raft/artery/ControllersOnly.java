@@ -15,6 +15,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -66,6 +67,30 @@ final class ControllersOnly extends PeerTrust {
         } catch (CertificateException e) {
             throw refused(e);
         }
+    }
+
+    /**
+     * Whether the model lists a trusted certificate for the key of this one. Without that exception, the end of a planned
+     * rotation would close all connections of the cluster at once, and cost it its leader.
+     */
+    boolean isCertifiedAgain(X509Certificate leaf) {
+        Identity own = identity.get();
+        return former.presentCertificates().stream()
+                .filter(listed -> listed.getPublicKey().equals(leaf.getPublicKey()))
+                .anyMatch(listed -> {
+                    // The model has no issuers, but controllers usually share their CA.
+                    List<X509Certificate> chain = new ArrayList<>(own.clientChain());
+                    chain.set(0, listed);
+                    try {
+                        LeafVerifier.verify(
+                                new PresentedCertificates(chain),
+                                own.anchors(),
+                                own.clock().instant());
+                        return true;
+                    } catch (UntrustedPeerException e) {
+                        return false;
+                    }
+                });
     }
 
     /** The id of the controller at the other end; empty before the end of the handshake. */

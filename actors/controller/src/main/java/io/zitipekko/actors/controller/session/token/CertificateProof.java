@@ -6,6 +6,9 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.token.IssuedName;
 import io.zitipekko.actors.token.oidc.OidcClaims;
+import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.identity.KnownRetirements;
+import io.zitipekko.transport.identity.Retirements;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.identity.trust.ProvedPaths;
@@ -19,10 +22,16 @@ import java.time.Instant;
  */
 final class CertificateProof {
     private final ProvedPaths network;
+    /** Ignores the retirements. */
+    private final ProvedPaths formerly;
+
+    private final KnownRetirements retirements;
     private final ThirdPartyCas thirdParties = new ThirdPartyCas(Ca::admitsLogIn);
 
     CertificateProof(NetworkCa authority) {
         this.network = new ProvedPaths(authority.rootsAndIntermediates());
+        this.formerly = new ProvedPaths(authority.rootsAndIntermediates().with(new KnownRetirements()));
+        this.retirements = authority.retirements();
     }
 
     /** A token that lists no certificate needs no proof. */
@@ -34,7 +43,7 @@ final class CertificateProof {
             return false;
         }
         try {
-            PeerIdentity peer = network.verifyIgnoringLeafDates(presented, now);
+            PeerIdentity peer = paths(claims, presented.chain().get(0)).verifyIgnoringLeafDates(presented, now);
             boolean ofSession = peer.spiffeId()
                     .filter(name -> IssuedName.isSession(name, claims.identityId(), claims.apiSessionId()))
                     .isPresent();
@@ -47,6 +56,19 @@ final class CertificateProof {
                 return false;
             }
         }
+    }
+
+    /**
+     * No thief of a CA's key can forge a certificate that the token lists. So a session outlives that CA if its identity has
+     * renewed in time. Otherwise it has ended with its authenticator.
+     */
+    private ProvedPaths paths(OidcClaims claims, X509Certificate leaf) {
+        Retirements retired = retirements.get();
+        return !retired.keys().isEmpty()
+                        && claims.certFingerprints().contains(Fingerprint.of(leaf))
+                        && retired.refusal(leaf).isEmpty()
+                ? formerly
+                : network;
     }
 
     private static boolean isListed(OidcClaims claims, PeerIdentity peer, Instant now) {

@@ -10,16 +10,20 @@ import io.zitipekko.actors.controller.raft.CallId;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
+import io.zitipekko.actors.model.entity.RetiredKey;
+import io.zitipekko.actors.model.entity.RetiredRouter;
 import io.zitipekko.actors.model.entity.RouterExclusion;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.id.RetiredKeyId;
 import io.zitipekko.actors.model.id.RouterExclusionId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
@@ -37,6 +41,8 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
+import io.zitipekko.actors.model.type.RetiredKeys;
+import io.zitipekko.actors.model.type.RetiredRouters;
 import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.RouterExclusions;
 import io.zitipekko.actors.model.type.Services;
@@ -116,6 +122,12 @@ class StoredFormTest {
                         put(Controllers.TYPE, controller("c1")),
                         put(RemovedControllers.TYPE, removedController("c2")),
                         StrictModes.on(Instant.EPOCH),
+                        put(
+                                RetiredKeys.TYPE,
+                                new RetiredKey(new RetiredKeyId("ab".repeat(32)), Samples.META, "pem", "cn=old")),
+                        put(
+                                RetiredRouters.TYPE,
+                                new RetiredRouter(new RouterId("r9"), Samples.META, "gone", Instant.EPOCH)),
                         put(Fleets.TYPE, fleet("f1")),
                         put(EnrollmentKeys.TYPE, enrollmentKey("k1"))));
     }
@@ -172,6 +184,8 @@ class StoredFormTest {
                         "controllers",
                         "removed-controllers",
                         "strict-modes",
+                        "retired-keys",
+                        "retired-routers",
                         "fleets",
                         "enrollment-keys");
     }

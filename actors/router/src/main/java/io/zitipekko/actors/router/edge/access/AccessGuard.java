@@ -14,6 +14,7 @@ import io.zitipekko.actors.router.edge.session.Grant;
 import io.zitipekko.actors.router.edge.session.LegacyApiSession;
 import io.zitipekko.actors.router.edge.session.RemovedSessions;
 import io.zitipekko.actors.router.edge.subscription.ServiceSubscriptions;
+import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,6 +47,9 @@ public final class AccessGuard extends AbstractBehavior<AccessGuard.Command> {
 
     /** The data model changed. */
     public record ModelChanged(RouterDataModel.Change change) implements Command {}
+
+    /** A key or a router was retired. */
+    public record Retired() implements Command {}
 
     /** A legacy API session has ended. */
     public record ApiSessionRemoved(LegacyApiSession session) implements Command {}
@@ -87,6 +91,8 @@ public final class AccessGuard extends AbstractBehavior<AccessGuard.Command> {
     private final TreeMap<Instant, Set<EdgeConnection>> due = new TreeMap<>();
     private final Map<EdgeConnection, Instant> ends = new HashMap<>();
     private final ExpiryAlarm alarm;
+    private final KnownRetirements retirements;
+    private Set<String> retiredKeys = Set.of();
 
     public static Behavior<Command> create(
             EdgeRegistry registry,
@@ -116,12 +122,14 @@ public final class AccessGuard extends AbstractBehavior<AccessGuard.Command> {
         this.alarm = new ExpiryAlarm(clock, timer, () -> self.tell(new Due()));
         this.router = parts.router();
         this.model = parts.model();
+        this.retirements = parts.retirements();
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(ModelChanged.class, this::onModelChanged)
+                .onMessage(Retired.class, m -> onRetired())
                 .onMessage(SnapshotComplete.class, m -> check(RouterDataModel.Change.EVERYTHING))
                 .onMessage(ApiSessionRemoved.class, this::onApiSessionRemoved)
                 .onMessage(ApiSessionChanged.class, this::onApiSessionChanged)
@@ -141,6 +149,16 @@ public final class AccessGuard extends AbstractBehavior<AccessGuard.Command> {
         registry.all().forEach(EdgeConnection::checkTrust);
         ActorRef<Command> self = getContext().getSelf();
         timer.schedule(SNAPSHOT_IS_COMPLETE_AFTER.toNanos(), () -> self.tell(new SnapshotComplete()));
+        return this;
+    }
+
+    /** Deleted routers do not concern the certificates of clients. */
+    private Behavior<Command> onRetired() {
+        Set<String> keys = retirements.get().keys();
+        if (!keys.equals(retiredKeys)) {
+            retiredKeys = keys;
+            registry.all().forEach(EdgeConnection::checkTrust);
+        }
         return this;
     }
 

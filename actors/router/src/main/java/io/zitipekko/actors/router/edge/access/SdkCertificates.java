@@ -1,6 +1,7 @@
 package io.zitipekko.actors.router.edge.access;
 
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
@@ -34,8 +35,14 @@ public final class SdkCertificates {
     /**
      * @param clients paths to the authorities that the data model trusts for clients
      * @param controllers paths to the authorities of the controllers
+     * @param formerly the same, ignoring the retirements
      */
-    private record Known(TrustAnchors trusted, TrustAnchors own, ProvedPaths clients, ProvedPaths controllers) {}
+    private record Known(
+            TrustAnchors trusted,
+            TrustAnchors own,
+            ProvedPaths clients,
+            ProvedPaths controllers,
+            ProvedPaths formerly) {}
 
     /**
      * Whether the leaf has a path to a certificate that the data model trusts for clients. The leaf's dates do not count
@@ -46,6 +53,32 @@ public final class SdkCertificates {
             current().clients().verifyIgnoringLeafDates(presented, clock.instant());
             return true;
         } catch (UntrustedPeerException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Whether an open channel may stay. No thief of a CA's key can forge a certificate that the session lists, so such a
+     * channel outlives the network's retired CA. The controllers end the session unless its identity has renewed in time.
+     */
+    public boolean keeps(PresentedCertificates presented, boolean listed) {
+        if (admits(presented)) {
+            return true;
+        }
+        Known now = current();
+        if (!listed
+                || now.own().retiredIn(presented.chain()).isEmpty()
+                || now.own()
+                        .retirements()
+                        .get()
+                        .refusal(presented.chain().get(0))
+                        .isPresent()) {
+            return false;
+        }
+        try {
+            now.formerly().verifyIgnoringLeafDates(presented, clock.instant());
+            return true;
+        } catch (UntrustedPeerException ofThirdParty) {
             return false;
         }
     }
@@ -71,7 +104,12 @@ public final class SdkCertificates {
         if (last != null && last.trusted() == trusted && last.own() == own) {
             return last;
         }
-        Known next = new Known(trusted, own, new ProvedPaths(trusted, own.certificates()), new ProvedPaths(own));
+        Known next = new Known(
+                trusted,
+                own,
+                new ProvedPaths(trusted.with(own.retirements()), own.certificates()),
+                new ProvedPaths(own),
+                new ProvedPaths(own.with(new KnownRetirements())));
         known = next;
         return next;
     }

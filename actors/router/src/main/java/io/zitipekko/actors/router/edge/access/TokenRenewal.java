@@ -84,7 +84,7 @@ public final class TokenRenewal {
             return;
         }
         // Check again: the certificate's authority may have lost its trust since the channel opened.
-        if (!certificates.admits(channel.peer().certificates())) {
+        if (!certificates.keeps(channel.peer().certificates(), owner.listed())) {
             refuse(request, EdgeErrorCode.INVALID_API_SESSION, "client certificate is no longer trusted");
             return;
         }

@@ -3,6 +3,7 @@ package io.zitipekko.actors.router.edge.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.transport.identity.Identity;
+import io.zitipekko.transport.identity.Retirements;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
@@ -11,6 +12,7 @@ import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.security.KeyPair;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
@@ -43,6 +45,23 @@ class SdkCertificatesTest {
 
         assertThat(certificates.admits(sdk)).isFalse();
         assertThat(certificates.firstPartyName(sdk)).contains(NAME);
+    }
+
+    @Test
+    void onlyAChannelWhoseSessionListsItsCertificateOutlivesARetiredCaAndNoneItsOwnKey() {
+        assertThat(certificates.keeps(sdk, false)).isTrue();
+
+        retire(network.certificate().getPublicKey());
+
+        assertThat(certificates.admits(sdk)).isFalse();
+        assertThat(certificates.keeps(sdk, false)).isFalse();
+        assertThat(certificates.keeps(sdk, true)).isTrue();
+        retire(KEYS.getPublic());
+        assertThat(certificates.keeps(sdk, true)).isFalse();
+    }
+
+    private void retire(PublicKey key) {
+        router.anchors().retirements().learn(new Retirements(List.of(Retirements.hash(key)), List.of()));
     }
 
     @Test

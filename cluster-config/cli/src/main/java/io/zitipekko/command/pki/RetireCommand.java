@@ -1,0 +1,209 @@
+package io.zitipekko.command.pki;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Table;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.management.ManagementClient;
+import io.zitipekko.management.ManagementException;
+import io.zitipekko.transport.identity.InvalidIdentityException;
+import io.zitipekko.transport.identity.pem.Pem;
+import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.text.SavedText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code pki retire}: ends the network's trust in a key, after it has listed who depends on it. */
+@Command(
+        name = "retire",
+        description = {
+            "End the trust in the key of a CA, a node or an identity, and close what depends on it. This cannot be undone.",
+            "If anyone would be locked out, it lists them and changes nothing."
+        },
+        footer = {"", "Exits with 1 while someone depends on the key and it is not retired."})
+public final class RetireCommand implements Callable<Integer> {
+    private static final int LARGEST_FILE = 1 << 20;
+    private static final int MOST_SHOWN = 50;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "CERT",
+            description = "Certificate file, PEM or DER. Only the first of a chain counts.")
+    @Nullable
+    Path file;
+
+    @Option(names = "--dry-run", description = "Only list who depends on the key.")
+    boolean dryRun;
+
+    @Option(names = "--renew", description = "Ask the routers and identities under this CA to renew. Retires nothing.")
+    boolean renew;
+
+    @Option(names = "--force", description = "Retire it anyway. Those who are locked out must enroll again.")
+    boolean force;
+
+    @Option(names = "--list", description = "List the retired keys and the deleted routers.")
+    boolean list;
+
+    @Mixin
+    JsonOutput json = new JsonOutput();
+
+    @Override
+    public Integer call() {
+        if (list == (file != null)
+                || Stream.of(dryRun, renew, force, list).filter(given -> given).count() > 1) {
+            throw new CommandFailure(
+                    "expected: --list alone, or CERT with at most one of --dry-run, --renew and --force");
+        }
+        if (file == null) {
+            printList();
+            return 0;
+        }
+        ObjectNode request = JsonNodeFactory.instance
+                .objectNode()
+                .put("certificate", Pem.write(certificate(file)))
+                .put("dryRun", dryRun || renew)
+                .put("force", force);
+        SavedLogin login = SavedLogin.load();
+        ManagementClient client = login.client();
+        JsonNode report = (dryRun ? client.withoutEffect() : client)
+                .network("POST", "retirements", request)
+                .orElseThrow(RetireCommand::tooOld);
+        boolean retired = report.path("retired").asBoolean();
+        if (json.isRequested()) {
+            json.printData(report);
+        } else {
+            print(report);
+        }
+        if (report.hasNonNull("obstacle")) {
+            throw new CommandFailure(
+                    "it cannot be retired, because " + report.path("obstacle").asText());
+        }
+        if (retired) {
+            login.learnRetirements(client);
+        } else if (renew) {
+            return renew(client, report);
+        }
+        return retired || report.path("dependents").isEmpty() ? 0 : 1;
+    }
+
+    private static CommandFailure tooOld() {
+        return new CommandFailure("this controller cannot retire keys (expected: ziti-pekko 0.3.0 or newer)");
+    }
+
+    private static X509Certificate certificate(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(LARGEST_FILE);
+            boolean der = bytes.length > 1 && bytes[0] == 0x30 && bytes[1] < 0;
+            return der
+                    ? Pem.certificate(bytes)
+                    : Pem.certificates(SavedText.decode(bytes)).get(0);
+        } catch (IOException | InvalidIdentityException e) {
+            throw new CommandFailure(file + " cannot be read as a certificate: " + Explanation.of(e), e);
+        }
+    }
+
+    private void print(JsonNode report) {
+        String what = (report.path("kind").asText().equals("ca") ? "CA '" : "the key of '")
+                + report.path("name").asText() + "' (SHA-256 "
+                + report.path("id").asText() + ")";
+        int count = report.path("dependentCount").asInt();
+        boolean retired = report.path("retired").asBoolean();
+        if (count == 0) {
+            say(
+                    retired
+                            ? "Retired " + what + ". Nobody was locked out."
+                            : "No enrolled router or identity depends on " + what + ".");
+            return;
+        }
+        say(retired ? "Retired " + what + ". Locked out:" : "Retiring " + what + " would lock out:");
+        Table table = new Table("KIND", "NAME");
+        for (int i = 0; i < Math.min(MOST_SHOWN, count); i++) {
+            JsonNode each = report.path("dependents").path(i);
+            table.add(each.path("kind").asText(), each.path("name").asText());
+        }
+        table.print(System.out);
+        if (count > MOST_SHOWN) {
+            say("and " + (count - MOST_SHOWN) + " more, see -j");
+        }
+        if (retired) {
+            say(
+                    "Routers and identities return with 'invite NAME [--router] --re-enroll', controllers with a new certificate.");
+        } else if (!renew && !report.hasNonNull("obstacle")) {
+            say("Nothing was changed. "
+                    + (report.path("kind").asText().equals("ca")
+                            ? "Move them to the new CA with --renew, or lock"
+                            : "Lock")
+                    + " them out with --force.");
+        }
+    }
+
+    private int renew(ManagementClient client, JsonNode report) {
+        if (!report.path("kind").asText().equals("ca")) {
+            throw new CommandFailure(
+                    "a renewal keeps the key, so --renew works only for a CA: use --force, and enroll again");
+        }
+        int failures = 0;
+        for (JsonNode each : report.path("dependents")) {
+            String kind = each.path("kind").asText();
+            String id = URLEncoder.encode(each.path("id").asText(), StandardCharsets.UTF_8)
+                    .replace("+", "%20");
+            ObjectNode empty = JsonNodeFactory.instance.objectNode();
+            try {
+                switch (kind) {
+                    case "router" -> client.fabric("POST", "routers/" + id + "/renew-certificates", empty);
+                    case "identity" -> client.create("authenticators/" + id + "/request-extend", empty);
+                    case "controller" -> throw new ManagementException("run 'pki rotate' there");
+                    default -> throw new ManagementException("its owner must replace it");
+                }
+            } catch (ManagementException e) {
+                failures++;
+                System.err.println(TerminalText.line(
+                        kind + " '" + each.path("name").asText() + "' is not renewed: " + e.getMessage()));
+            }
+        }
+        if (!json.isRequested()) {
+            say((failures == 0 ? "All routers have renewed. " : "")
+                    + "Running identities renew within ten minutes, the others after their next start."
+                    + " Then run this command without --renew.");
+        }
+        return failures == 0 ? 0 : 1;
+    }
+
+    private void printList() {
+        JsonNode entries = SavedLogin.load().client().getIfPresent("retirements/entries");
+        if (!entries.isArray()) {
+            throw tooOld();
+        }
+        if (json.isRequested()) {
+            json.printData(entries);
+            return;
+        }
+        Table table = new Table("KIND", "NAME", "SHA-256 OR ID", "UNTIL");
+        entries.forEach(each -> table.add(
+                each.path("kind").asText(),
+                each.path("name").asText(),
+                each.path("id").asText(),
+                each.path("expiresAt").asText("forever")));
+        table.print(System.out);
+    }
+
+    private static void say(String line) {
+        System.out.println(TerminalText.line(line));
+    }
+}
