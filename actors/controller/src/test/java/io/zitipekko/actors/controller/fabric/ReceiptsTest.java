@@ -220,7 +220,9 @@ final class ReceiptsTest {
     @Test
     void aRouterThatKeepsACircuitOrDoesNotAnswerIsAskedAgain() {
         FakeRouter busy = one.connect("busy");
-        busy.channel().onRequest(request -> inspected("router-circuits", "{'circuits':{'c1':{}}}"));
+        busy.channel()
+                .onRequest(request -> inspected(
+                        "router-circuits", "{'circuits':{'c1':{'destinations':{'a':'xg-edge-fwd','b':'missing'}}}}"));
         FakeRouter silent = one.enroll("silent");
         silent.revision = CapabilityLevel.CURRENT.appendTo("ziti-pekko");
         silent.connect();
@@ -239,6 +241,18 @@ final class ReceiptsTest {
 
         await().until(() -> !isUnconfirmed(busy));
         assertThat(isUnconfirmed(silent)).isTrue();
+    }
+
+    @Test
+    void aClosedCircuitThatARouterStillListsDoesNotCount() {
+        FakeRouter router = one.connect("r1");
+        router.channel()
+                .onRequest(request ->
+                        inspected("router-circuits", "{'circuits':{'c1':{'destinations':{'a':'missing'}}}}"));
+
+        Exclusion.DELETED.apply(one, "r1");
+
+        await().until(() -> !isUnconfirmed(router));
     }
 
     @Test

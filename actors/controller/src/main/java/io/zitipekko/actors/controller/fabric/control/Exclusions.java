@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.StreamSupport;
 
 /** Tells a router that it is out of the network, and stores whether it has stopped. Thread-safe. */
 public record Exclusions(Model model) {
@@ -76,22 +77,32 @@ public record Exclusions(Model model) {
                         Lane.HIGH,
                         Message.of(ControlContentType.INSPECT_REQUEST, Headers.EMPTY, inspection),
                         ANSWERS_WITHIN)
-                .thenApplyAsync(Exclusions::showsNoCircuit);
+                .thenApplyAsync(Exclusions::showsNoOpenCircuit);
     }
 
-    private static boolean showsNoCircuit(Message answer) {
+    private static boolean showsNoOpenCircuit(Message answer) {
         try {
             for (InspectResponse.InspectValue value :
                     InspectResponse.parseFrom(answer.bodyBytes()).getValuesList()) {
                 if (value.getName().equals(CIRCUITS)) {
                     JsonNode circuits = JSON.readTree(value.getValue()).path("circuits");
-                    return circuits.isNull() || circuits.isObject() && circuits.isEmpty();
+                    return circuits.isObject()
+                            && StreamSupport.stream(circuits.spliterator(), false)
+                                    .allMatch(Exclusions::hasEnded);
                 }
             }
             return false;
         } catch (IOException unreadable) {
             return false;
         }
+    }
+
+    /** OpenZiti's routers list a closed circuit for some more seconds. */
+    private static boolean hasEnded(JsonNode circuit) {
+        JsonNode ends = circuit.path("destinations");
+        return ends.isObject()
+                && StreamSupport.stream(ends.spliterator(), false)
+                        .allMatch(end -> end.asText().equals("missing"));
     }
 
     /** Stores that the router has stopped. Never fails: otherwise it is asked again when it connects. */
