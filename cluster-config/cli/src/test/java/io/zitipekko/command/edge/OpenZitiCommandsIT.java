@@ -109,7 +109,7 @@ class OpenZitiCommandsIT {
         }
 
         assertThat(requests.toString(StandardCharsets.UTF_8).lines().filter(line -> line.startsWith("GET ")))
-                .filteredOn(line -> !line.contains("/controllers"))
+                .filteredOn(line -> !line.contains("/controllers") && !line.contains("/retirements"))
                 .as("two pages, and the terminators of a hundred services at a time")
                 .hasSize(8);
     }
