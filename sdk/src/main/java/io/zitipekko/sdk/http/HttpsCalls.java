@@ -312,7 +312,8 @@ public final class HttpsCalls {
      * exceptions.
      */
     private IOException explained(IOException failure) {
-        if ("timeout".equals(failure.getMessage())) {
+        // OkHttp's watchdog and the socket have the same time-out, and either can be first.
+        if ("timeout".equals(failure.getMessage()) || "read timed out".equalsIgnoreCase(failure.getMessage())) {
             return late();
         }
         List<String> tried = Stream.concat(Stream.of(failure), Stream.of(failure.getSuppressed()))
