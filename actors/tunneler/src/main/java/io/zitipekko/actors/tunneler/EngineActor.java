@@ -138,7 +138,10 @@ final class EngineActor extends AbstractBehavior<EngineActor.Command> {
             hosting.ifPresent(actor -> actor.tell(TunnelHosting.Compare.INSTANCE));
             ports.ifPresent(actor -> actor.tell(ServicePorts.Compare.INSTANCE));
         }
-        now.keySet().forEach(entry -> entry.served.complete(Done.done()));
+        now.keySet()
+                .forEach(entry -> hosting.ifPresentOrElse(
+                        actor -> actor.tell(new TunnelHosting.Confirm(entry.served)),
+                        () -> entry.served.complete(Done.done())));
         // An engine with very many services must not compare all the time. But a lost right must count soon.
         long end = System.nanoTime();
         restsUntil = end + Math.min(LONGEST_SETTLING.toNanos(), SHARE_OF_PAUSES * (end - start));

@@ -113,6 +113,16 @@ final class EngineTest {
     }
 
     @Test
+    void anIdentityIsServedOnlyWhenItsTerminatorsAreInTheStatus() {
+        MemoryOverlay late = alice.peer("late");
+        late.bind("db", HOST.formatted(""));
+
+        assertThat(engine.add("late", late).thenApply(served -> engine.hosted()))
+                .succeedsWithin(25, TimeUnit.SECONDS)
+                .satisfies(hosted -> assertThat(hosted).hasSize(1));
+    }
+
+    @Test
     void theHostLearnsAllOfTheClientAndTemplatesAreFilled() {
         service(
                 "web",

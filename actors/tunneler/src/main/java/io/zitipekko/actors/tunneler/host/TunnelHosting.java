@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -55,6 +57,9 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     public enum Compare implements Command {
         INSTANCE
     }
+
+    /** Completes its future when all earlier changes are in the table of terminators. */
+    public record Confirm(CompletableFuture<Done> compared) implements Command {}
 
     private record Found(String name, List<InetAddress> addresses) implements Command {}
 
@@ -115,6 +120,7 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessageEquals(Compare.INSTANCE, this::onCompare)
+                .onMessage(Confirm.class, this::onConfirm)
                 .onMessage(Found.class, this::onFound)
                 .onMessageEquals(Signal.LOOK_UP_AGAIN, this::onLookUpAgain)
                 .onMessageEquals(
@@ -130,6 +136,11 @@ public final class TunnelHosting extends AbstractBehavior<TunnelHosting.Command>
     private Behavior<Command> onCompare() {
         List<ServedIdentity> identities = parts.identities().get();
         return identities == compared ? this : compare(identities);
+    }
+
+    private Behavior<Command> onConfirm(Confirm confirm) {
+        confirm.compared().complete(Done.done());
+        return this;
     }
 
     private Behavior<Command> onFound(Found found) {
