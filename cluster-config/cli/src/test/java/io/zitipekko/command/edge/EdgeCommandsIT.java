@@ -563,6 +563,17 @@ class EdgeCommandsIT {
                 .path(0);
     }
 
+    @Test
+    void aOneTimeTokenEnrollsAlthoughTheKeyFileIsMissing() {
+        String token = folder.resolve("keyless.jwt").toString();
+        run("edge", "create", "identity", "keyless", "-o", token);
+
+        run("edge", "enroll", token, "-k", folder.resolve("missing.key").toString());
+
+        assertThat(ZitiIdentityFile.read(folder.resolve("keyless.json")).identityConfig())
+                .isPresent();
+    }
+
     private static void run(String... words) {
         assertThat(CommandLines.run(words)).as(String.join(" ", words)).isZero();
     }
