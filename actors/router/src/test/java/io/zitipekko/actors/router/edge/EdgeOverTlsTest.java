@@ -102,7 +102,7 @@ final class EdgeOverTlsTest {
                         Headers.builder()
                                 .string(EdgeHeader.SESSION_TOKEN, token)
                                 .build(),
-                        ChannelOptions.EDGE,
+                        ChannelOptions.EDGE.forDialer(),
                         false,
                         Map.of()),
                 channel -> new ChannelHandler() {
