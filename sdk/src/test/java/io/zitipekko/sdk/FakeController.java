@@ -93,6 +93,10 @@ final class FakeController implements AutoCloseable {
     final Map<X509Certificate, String> peers = new ConcurrentHashMap<>();
     /** Whether services have a config that requires verification. */
     volatile boolean requiresVerification;
+    /** Whether services have {@code verified: auto}, and then whether an identity lifts it. */
+    volatile boolean autoVerified;
+
+    volatile boolean lifted;
 
     private final TestKeys keys;
     private final HttpsServer server;
@@ -292,9 +296,7 @@ final class FakeController implements AutoCloseable {
                 if (call.matches("GET /services/.*/edge-routers")) {
                     data(exchange, 200, "{\"edgeRouters\":" + routers() + "}");
                 } else if (verifies && call.matches("POST /services/.*/verify-peer")) {
-                    String name = peers.get(Pem.certificates(
-                                    JSON.readTree(body).path("certificate").asText())
-                            .get(0));
+                    String name = peer(JSON.readTree(body));
                     data(
                             exchange,
                             200,
@@ -308,6 +310,17 @@ final class FakeController implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Null if it is not allowed. */
+    private @Nullable String peer(JsonNode query) {
+        if (query.path("unproved").asBoolean()) {
+            return lifted ? "" : null;
+        }
+        String name =
+                peers.get(Pem.certificates(query.path("certificate").asText()).get(0));
+        String instance = query.path("instance").asText();
+        return peers.containsValue(instance) && !instance.equals(name) ? null : name;
     }
 
     private void controllers(HttpExchange exchange) throws IOException {
@@ -329,7 +342,7 @@ final class FakeController implements AutoCloseable {
                         .append("{\"id\":\"" + id(name) + "\",\"name\":\"" + name + "\",\"encryptionRequired\":"
                                 + encrypted + ",\"permissions\":" + permissions
                                 + (verifies ? ",\"verifiable\":true" : "") + ",\"bindOnAllRouters\":" + bindOnAllRouters
-                                + ",\"config\":" + config
+                                + ",\"autoVerified\":" + autoVerified + ",\"config\":" + config
                                 + ",\"postureQueries\":"
                                 + postureQueries + "}");
             }

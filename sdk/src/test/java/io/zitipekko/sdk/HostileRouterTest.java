@@ -38,6 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two SDKs, and between them a router that the test controls. */
@@ -136,6 +137,85 @@ class HostileRouterTest {
         assertThat(swap.read()).isEmpty();
         // A host that requires nothing cannot tell the router from an old client.
         await().until(() -> accepted.size() == (by.equals("dialer") ? 1 : 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dialer, true, a verified connection is required between ends",
+        "host, true, a verified connection is required between ends",
+        "dialer, false, no controller has said",
+        "host, false, no controller has said"
+    })
+    void theSameSwapGetsNothingFromAnOwnEnd(String own, boolean controllerAnswers, String reason) {
+        ZitiContext alice = dialerWithOwnEnd(own);
+        controller.verifies = controllerAnswers;
+        KeySwap swap = new KeySwap(router.hostKeys.get("echo"));
+        router.tampering = swap;
+
+        assertThatThrownBy(() -> echo(alice, DialOptions.DEFAULTS)).hasMessageContaining(reason);
+
+        assertThat(swap.read()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dialer", "host"})
+    void anOwnEndTakesAClassicPeerOnceAnIdentityLiftsTheRequirement(String own) {
+        ZitiContext alice = dialerWithOwnEnd(own);
+        controller.lifted = true;
+        router.tampering = new KeySwap(router.hostKeys.get("echo"));
+
+        assertThat(echo(alice, DialOptions.DEFAULTS)).isEqualTo(SECRET);
+    }
+
+    /** Starts a host and a dialer. Only one of them is an own end, so that the other cannot be what refuses. */
+    private ZitiContext dialerWithOwnEnd(String own) {
+        controller.autoVerified = own.equals("host");
+        // A host that lacks routers would soon read its service again.
+        host(identity("server"), BindOptions.DEFAULTS.withMaxRouters(1));
+        controller.autoVerified = own.equals("dialer");
+        ZitiContext alice = identity("alice");
+        get(alice.knownService("echo"));
+        return alice;
+    }
+
+    @Test
+    void anOwnHostRefusesARouterThatDropsItsAnswer() {
+        ZitiContext alice = dialerWithOwnEnd("host");
+        router.tampering = new FakeRouter.Tampering() {
+            @Override
+            public byte[] hostKey(byte[] toDialer) {
+                return router.hostKeys.get("echo");
+            }
+        };
+
+        assertThatThrownBy(() -> echo(alice, DialOptions.DEFAULTS)).isInstanceOf(CompletionException.class);
+        assertThat(accepted).isEmpty();
+
+        controller.lifted = true;
+
+        assertThat(echo(alice, DialOptions.DEFAULTS) + echo(alice, DialOptions.DEFAULTS))
+                .isEqualTo(SECRET + SECRET);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dialer", "host"})
+    void anOwnEndTakesNoProofThatNoControllerConfirms(String own) {
+        ZitiContext alice = dialerWithOwnEnd(own);
+        controller.verifies = false;
+
+        assertThatThrownBy(() -> echo(alice, DialOptions.DEFAULTS)).hasMessageContaining("no controller has confirmed");
+    }
+
+    @Test
+    void aDialToTheNameOfOneHostReachesNoOther() {
+        identity("db1");
+        host(identity("db2"), BindOptions.DEFAULTS.withInstance("db1"));
+
+        assertThatThrownBy(() -> echo(identity("alice"), DialOptions.DEFAULTS.withInstance("db1")))
+                .hasMessageContaining("no identity that may bind the service as instance 'db1'");
+        assertThat(router.data)
+                .as("encrypted data")
+                .noneMatch(message -> message.body().size() == SECRET.length() + 17);
     }
 
     @Test

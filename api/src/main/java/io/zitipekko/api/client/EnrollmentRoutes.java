@@ -79,6 +79,8 @@ final class EnrollmentRoutes {
         }
         String token = request.parameter("token").orElse(text(body.token()));
         String method = enrollments().methodOf(token, expected);
+        // Our own parameter (protocol/02 section 15.8).
+        boolean own = request.parameter("ownEnd").filter("true"::equals).isPresent();
         return switch (method) {
             case Enrollments.METHOD_OTT ->
                 enrollments()
@@ -86,6 +88,7 @@ final class EnrollmentRoutes {
                                 token,
                                 request.parameter("name").orElse(text(body.name())),
                                 text(body.clientCsr()),
+                                own,
                                 request.source())
                         .thenApply(enrolled -> withControllers(Json.object().put("cert", enrolled.certPem())));
             case Enrollments.METHOD_OTTCA ->
@@ -101,6 +104,7 @@ final class EnrollmentRoutes {
                                 // OpenZiti's specification says clientCsr and serverCsr.
                                 text(body.certCsr() == null ? body.clientCsr() : body.certCsr()),
                                 text(body.serverCertCsr()),
+                                own,
                                 request.source())
                         .thenApply(EnrollmentRoutes::answer);
             default ->

@@ -79,8 +79,16 @@ final class ServiceRoutes {
         routes.post("services/{id}/verify-peer", Access.AUTHENTICATED, this::verifyPeer);
     }
 
-    /** @param type what the peer does: {@code Bind} or {@code Dial} */
-    record PeerBody(@Nullable String type, @Nullable String certificate) {}
+    /**
+     * @param type what the peer does: {@code Bind} or {@code Dial}
+     * @param unproved in place of a certificate: asks whether the peer needs no proof
+     */
+    record PeerBody(
+            @Nullable String type,
+            @Nullable String certificate,
+            @Nullable Boolean unproved,
+            @Nullable String instance,
+            @Nullable String trial) {}
 
     /** Our own operation (protocol/02 section 15.8). */
     private CompletionStage<ApiResponse> verifyPeer(RequestContext request) {
@@ -91,7 +99,13 @@ final class ServiceRoutes {
         }
         PeerQuery query;
         try {
-            query = PeerQuery.of(request.variable("id"), hosts, Objects.requireNonNullElse(body.certificate(), ""));
+            query = (Boolean.TRUE.equals(body.unproved())
+                            ? new PeerQuery(request.variable("id"), hosts, List.of())
+                            : PeerQuery.of(
+                                    request.variable("id"), hosts, Objects.requireNonNullElse(body.certificate(), "")))
+                    .about(
+                            Objects.requireNonNullElse(body.instance(), ""),
+                            Objects.requireNonNullElse(body.trial(), ""));
         } catch (IllegalArgumentException e) {
             throw ApiErrors.couldNotValidate("certificate", String.valueOf(e.getMessage()), "");
         }
@@ -121,15 +135,15 @@ final class ServiceRoutes {
                 candidates(query, identity.id(), view),
                 SERVICES,
                 view,
-                service -> ServiceJson.of(service, identity, asker, types, view));
+                service -> ServiceJson.of(service, session, asker, types, view));
     }
 
     private ApiResponse detail(RequestContext request) {
         AuthenticatedSession session = context.session(request);
         ModelView view = context.view();
         Service service = visible(request, session, view);
-        return ApiResponse.ok(ServiceJson.of(
-                service, session.identity(), asker(request, session, view), configTypes(request, session), view));
+        return ApiResponse.ok(
+                ServiceJson.of(service, session, asker(request, session, view), configTypes(request, session), view));
     }
 
     private PostureQueries.Asker asker(RequestContext request, AuthenticatedSession session, ModelView view) {

@@ -21,7 +21,7 @@ class PeerQueryFuzzTest {
     void aQueryIsRefusedOrRoundTrips(@NotNull String pem) {
         Bounds.hold(pem.length(), () -> {
             try {
-                PeerQuery query = PeerQuery.of("service", true, pem);
+                PeerQuery query = PeerQuery.of("service", true, pem).about("db1", "trial");
                 assertThat(PeerQuery.from(query.toMessage())).isEqualTo(query);
             } catch (IllegalArgumentException refused) {
                 assertThat(refused.getMessage()).isNotBlank();

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param config the service's configs by the name of their config type
  * @param postureQueries the service's posture checks
  * @param verifiable whether the controller can tell the ends of a connection who the other is
+ * @param autoVerified whether this end refuses a peer without proof, unless a controller says that it needs none
  */
 public record ServiceDetail(
         String id,
@@ -25,11 +26,24 @@ public record ServiceDetail(
         Set<String> permissions,
         Map<String, JsonNode> config,
         List<PostureQuery> postureQueries,
-        boolean verifiable) {
+        boolean verifiable,
+        boolean autoVerified) {
     public ServiceDetail {
         permissions = Set.copyOf(permissions);
         config = Map.copyOf(config);
         postureQueries = List.copyOf(postureQueries);
+    }
+
+    /** A service that does not have {@code verified: auto}. */
+    public ServiceDetail(
+            String id,
+            String name,
+            boolean encryptionRequired,
+            Set<String> permissions,
+            Map<String, JsonNode> config,
+            List<PostureQuery> postureQueries,
+            boolean verifiable) {
+        this(id, name, encryptionRequired, permissions, config, postureQueries, verifiable, false);
     }
 
     /** A service of a controller that knows no verified connections. */
@@ -62,7 +76,8 @@ public record ServiceDetail(
                 permissions,
                 config,
                 PostureQuery.listOf(data.path("postureQueries")),
-                data.path("verifiable").asBoolean(false));
+                data.path("verifiable").asBoolean(false),
+                data.path("autoVerified").asBoolean(false));
     }
 
     /** Whether both ends of each connection must prove their identity: the service has a config {@code verified.v1}. */

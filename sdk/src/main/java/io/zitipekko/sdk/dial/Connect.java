@@ -71,6 +71,9 @@ record Connect(Dialer.Route way, ServiceDetail service, DialOptions options, Dia
         if (options.verified() || options.host().isPresent() || service.requiresVerification()) {
             return Verification.REQUIRED;
         }
+        if (service.autoVerified()) {
+            return Verification.AUTO;
+        }
         return service.encryptionRequired() && service.verifiable() ? Verification.PREFERRED : Verification.OFF;
     }
 

@@ -25,6 +25,7 @@ import io.zitipekko.transport.pki.Csr;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.SslContexts;
+import io.zitipekko.transport.verified.Verification;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -94,6 +95,10 @@ public final class Enrollment {
      * @throws io.zitipekko.transport.pkcs11.Pkcs11Exception when that key cannot be used; the JWT then stays valid
      */
     public static ZitiIdentityFile withOneTimeToken(String jwt, String hostName, Optional<Pkcs11Url> key) {
+        return withOneTimeToken(jwt, hostName, key, false);
+    }
+
+    static ZitiIdentityFile withOneTimeToken(String jwt, String hostName, Optional<Pkcs11Url> key, boolean ownEnd) {
         EnrollmentToken token = parsed(jwt, "ott");
         String bundle = verifiedBundle(token);
         KeyPair keys = KeyPairs.p256(key);
@@ -102,7 +107,8 @@ public final class Enrollment {
                 token,
                 SslContexts.anonymousClientOfControllers(bundle),
                 "?method=ott&token=" + encoded(token.secret())
-                        + (hostName.isEmpty() ? "" : "&name=" + encoded(hostName)),
+                        + (hostName.isEmpty() ? "" : "&name=" + encoded(hostName))
+                        + (ownEnd ? Verification.ownEndParameter() : ""),
                 List.of(),
                 "application/x-pem-file",
                 csr.pem());

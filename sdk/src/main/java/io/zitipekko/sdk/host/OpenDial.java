@@ -21,6 +21,7 @@ import io.zitipekko.transport.trace.TraceHeader;
 import io.zitipekko.transport.trace.Tracer;
 import io.zitipekko.transport.verified.Admission;
 import io.zitipekko.transport.verified.HostingEnd;
+import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.verified.VerifiedPeer;
 import io.zitipekko.transport.xgress.CircuitId;
 import io.zitipekko.transport.xgress.end.CircuitEnd;
@@ -60,20 +61,24 @@ final class OpenDial {
 
     /** Checks the dialer. Fails with the reason to refuse it. */
     CompletionStage<Void> admit(HostingEnd dialers, BindOptions options) {
-        return dialers.admit(
-                        dial.toVerify(options.instance().orElse("")),
-                        options.verified() || dial.detail().requiresVerification(),
-                        answer -> {
-                            EdgeConnection opened = open(answer);
-                            early = opened;
-                            return opened.wire();
-                        })
+        return dialers.admit(dial.toVerify(options.instance().orElse("")), verification(options), answer -> {
+                    EdgeConnection opened = open(answer);
+                    early = opened;
+                    return opened.wire();
+                })
                 .thenAccept(admitted -> {
                     admission = admitted;
                     if (early != null) {
                         sinceNanos = System.nanoTime();
                     }
                 });
+    }
+
+    private Verification verification(BindOptions options) {
+        if (options.verified() || dial.detail().requiresVerification()) {
+            return Verification.REQUIRED;
+        }
+        return dial.detail().autoVerified() ? Verification.AUTO : Verification.PREFERRED;
     }
 
     /** How long somebody has waited for the answer. The router waits 5 s. */

@@ -109,7 +109,8 @@ final class RouterBinding implements MessageSink {
     boolean serves(ServiceDetail described) {
         return service.id().equals(described.id())
                 && service.encryptionRequired() == described.encryptionRequired()
-                && service.requiresVerification() == described.requiresVerification();
+                && service.requiresVerification() == described.requiresVerification()
+                && service.autoVerified() == described.autoVerified();
     }
 
     String router() {

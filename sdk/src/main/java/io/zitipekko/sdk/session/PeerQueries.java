@@ -37,7 +37,12 @@ public final class PeerQueries {
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
                 .put("type", query.hosts() ? "Bind" : "Dial")
-                .put("certificate", Pem.write(query.chain()));
+                .put("instance", query.instance());
+        if (query.chain().isEmpty()) {
+            body.put("unproved", true).put("trial", query.trial());
+        } else {
+            body.put("certificate", Pem.write(query.chain()));
+        }
         return keeper.authenticated(session ->
                         client.post("/services/" + query.serviceId() + "/verify-peer", body, session.token()))
                 .handle((data, failure) -> {

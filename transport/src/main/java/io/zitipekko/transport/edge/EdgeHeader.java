@@ -98,6 +98,12 @@ public final class EdgeHeader {
 
     /** bool: a router asks a controller about a host, not about a dialer. Our own. */
     public static final int PEER_HOSTS = 1995;
+    /** string in that request: the instance that the dial names. Our own. */
+    public static final int PEER_INSTANCE = 1981;
+    /** string in that request: what the dial shows to be a controller's trial. Our own. */
+    public static final int PEER_TRIAL = 1982;
+    /** In the peer data that a controller sends a router's tunneler: it must ask before it goes on without proof. Our own. */
+    public static final int AUTO_VERIFIED = 1983;
 
     /** string on {@link EdgeContentType#CONTROLLERS}: the digest of the router's retirements, if it has any. Our own. */
     public static final int RETIREMENTS = 1989;

@@ -6,6 +6,7 @@ import io.zitipekko.transport.secret.KeyExchange;
 import io.zitipekko.transport.secret.NoiseHandshake;
 import io.zitipekko.transport.secret.SessionKeys;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class DialingEnd {
     /** How often to dial while the failure {@link VerificationException#isWorthAnotherDial is worth it}. */
     public static final int ATTEMPTS = 3;
+
+    private static final String NO_PROOF =
+            "the host answered without proof: it or its router is too old or is OpenZiti's,"
+                    + " or a router removed the proof";
 
     /** @param host empty unless it is verified */
     public record Agreement(SessionKeys keys, Optional<VerifiedPeer> host) {}
@@ -46,9 +51,9 @@ public final class DialingEnd {
                     ? null
                     : local.ready(required, "dialer").orElse(null);
             return own == null
-                    ? CompletableFuture.completedStage(new Exchange(terms, null, false))
+                    ? CompletableFuture.completedStage(new Exchange(terms, null, mode))
                     : sessions.turn(terms.serviceId(), own, local.nanos().getAsLong())
-                            .thenApply(now -> new Exchange(terms, own, required));
+                            .thenApply(now -> new Exchange(terms, own, mode));
         });
     }
 
@@ -59,15 +64,17 @@ public final class DialingEnd {
         private final String service;
         private final byte[] terms;
         private final @Nullable Identity own;
-        private final boolean required;
+        private final String instance;
         private final List<Candidate> offered;
+        private volatile Verification mode;
         private volatile boolean classic;
 
-        private Exchange(DialTerms dial, @Nullable Identity own, boolean required) {
+        private Exchange(DialTerms dial, @Nullable Identity own, Verification mode) {
             this.service = dial.serviceId();
             this.terms = dial.digest(keys.publicKey(), id, number);
             this.own = own;
-            this.required = required;
+            this.mode = mode;
+            this.instance = dial.instance();
             this.offered = own == null
                     ? List.of()
                     : sessions.candidates(service).stream().map(this::candidate).toList();
@@ -94,6 +101,13 @@ public final class DialingEnd {
                             .text());
         }
 
+        /** For an end that learns only with the answer that it is {@link Verification#AUTO}. Call it before {@link #finish}. */
+        public void raiseToAuto() {
+            if (mode != Verification.REQUIRED) {
+                mode = Verification.AUTO;
+            }
+        }
+
         /**
          * Takes the host's answer. After a failure the caller closes the circuit.
          *
@@ -104,7 +118,7 @@ public final class DialingEnd {
         public CompletionStage<Agreement> finish(byte[] answer, Supplier<Wire> wire, Duration timeout) {
             return CompletableFuture.completedStage(answer).thenCompose(bytes -> {
                 if (own == null || !Step.isAnswer(bytes)) {
-                    return CompletableFuture.completedStage(classic(bytes));
+                    return classic(bytes);
                 }
                 Step step = Step.parse(ByteString.fromArrayUnsafe(bytes));
                 CompletionStage<Agreement> agreed = step instanceof Step.Resumed resumed
@@ -116,13 +130,19 @@ public final class DialingEnd {
             });
         }
 
-        private Agreement classic(byte[] hostKey) {
+        private CompletionStage<Agreement> classic(byte[] hostKey) {
             classic = true;
-            if (required) {
-                throw new VerificationException("a verified connection is required, but the host answered without"
-                        + " proof: it or its router is too old or is OpenZiti's, or a router removed the proof");
+            if (mode == Verification.REQUIRED) {
+                throw new VerificationException("a verified connection is required, but " + NO_PROOF);
             }
-            return new Agreement(keys.asDialer(hostKey), Optional.empty());
+            CompletionStage<Void> excused = mode == Verification.AUTO
+                    ? checks.excuse(query(List.of()), own == null ? local.unable("dialer") : NO_PROOF)
+                    : CompletableFuture.completedStage(null);
+            return excused.thenApply(nothing -> new Agreement(keys.asDialer(hostKey), Optional.empty()));
+        }
+
+        private PeerQuery query(List<X509Certificate> chain) {
+            return new PeerQuery(service, true, chain, instance, "");
         }
 
         private CompletionStage<Agreement> resume(Step.Resumed answer) {
@@ -177,11 +197,10 @@ public final class DialingEnd {
         }
 
         private CompletionStage<Optional<VerifiedPeer>> host(Session session) {
-            return checks.check(new PeerQuery(service, true, session.peer), required)
-                    .thenApply(host -> {
-                        sessions.used(service, session);
-                        return host;
-                    });
+            return checks.check(query(session.peer), mode.needsController()).thenApply(host -> {
+                sessions.used(service, session);
+                return host;
+            });
         }
 
         @Override

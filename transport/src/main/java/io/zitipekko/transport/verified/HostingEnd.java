@@ -8,6 +8,7 @@ import io.zitipekko.transport.secret.SessionKeys;
 import io.zitipekko.transport.verified.Admission.Proved.Acceptance;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,35 +65,49 @@ public final class HostingEnd {
      *
      * @param answer answers the dial with success and this {@code PUBLIC_KEY}; called only for a handshake
      */
-    public CompletionStage<Admission> admit(Request dial, boolean required, Function<ByteString, Wire> answer) {
+    public CompletionStage<Admission> admit(Request dial, Verification mode, Function<ByteString, Wire> answer) {
+        boolean required = mode == Verification.REQUIRED;
         return CompletableFuture.completedStage(dial).thenCompose(request -> {
             String marker = dial.marker().filter(Offer::isOffer).orElse(null);
             byte[] key = dial.dialerKey().orElse(null);
             if (marker == null || key == null) {
                 return classic(
-                        required,
+                        dial,
+                        mode,
                         "the dialer offered no proof: it is too old or is OpenZiti's,"
                                 + " the service is not encrypted, or a router removed the proof");
             }
             Offer offer = Offer.parse(marker);
             Identity own = local.ready(required, "host").orElse(null);
-            if (own == null || (!required && isOld(dial.router()))) {
-                return CompletableFuture.completedStage(CLASSIC);
+            if (own == null) {
+                return classic(dial, mode, local.unable("host"));
             }
-            Attempt attempt = new Attempt(dial, offer, key, own, required);
+            if (!required && isOld(dial.router())) {
+                return classic(dial, mode, removed(dial));
+            }
+            Attempt attempt = new Attempt(dial, offer, key, own, mode);
             return attempt.resume()
                     .orElseGet(() -> handshakes.tryAcquire()
                             ? attempt.handshake(answer).whenComplete((admission, failure) -> handshakes.release())
-                            : classic(required, "the host has " + MAX_HANDSHAKES + " handshakes in progress"));
+                            : classic(dial, mode, "the host has " + MAX_HANDSHAKES + " handshakes in progress"));
         });
     }
 
-    private static CompletionStage<Admission> classic(boolean required, String why) {
-        return required ? CompletableFuture.failedStage(notVerified(why)) : CompletableFuture.completedStage(CLASSIC);
+    /** The only way to a connection without proof. */
+    private CompletionStage<Admission> classic(Request dial, Verification mode, String why) {
+        return switch (mode) {
+            case OFF, PREFERRED -> CompletableFuture.completedStage(CLASSIC);
+            case AUTO ->
+                checks.excuse(new PeerQuery(dial.terms().serviceId(), false, List.of(), "", Trial.shown(dial)), why)
+                        .thenApply(excused -> CLASSIC);
+            case REQUIRED ->
+                CompletableFuture.failedStage(
+                        new VerificationException("a verified connection is required, but " + why));
+        };
     }
 
-    private static VerificationException notVerified(String why) {
-        return new VerificationException("a verified connection is required, but " + why);
+    private static String removed(Request dial) {
+        return "router '" + dial.router() + "' or the dialer's has removed the host's proof";
     }
 
     private synchronized boolean isOld(String router) {
@@ -131,15 +146,15 @@ public final class HostingEnd {
         private final byte[] dialerKey;
         private final byte[] terms;
         private final Identity own;
-        private final boolean required;
+        private final Verification mode;
 
-        Attempt(Request dial, Offer offer, byte[] dialerKey, Identity own, boolean required) {
+        Attempt(Request dial, Offer offer, byte[] dialerKey, Identity own, Verification mode) {
             this.dial = dial;
             this.offer = offer;
             this.dialerKey = dialerKey;
             this.terms = dial.terms().digest(dialerKey, offer.dialer(), offer.number());
             this.own = own;
-            this.required = required;
+            this.mode = mode;
         }
 
         /** Empty without a good ticket. A replayed or altered dial then fails in the handshake. */
@@ -199,11 +214,10 @@ public final class HostingEnd {
 
         /** The dialer got the key of the terminator instead of our answer, and has begun its stream. */
         private CompletionStage<Admission> fallBack(ByteString header) {
-            if (required) {
-                throw notVerified("router '" + dial.router() + "' or the dialer's has removed the host's proof");
-            }
-            droppedAnswer(dial.router());
-            return CompletableFuture.completedStage(new Admission.Classic(header));
+            return classic(dial, mode, removed(dial)).thenApply(allowed -> {
+                droppedAnswer(dial.router());
+                return new Admission.Classic(header);
+            });
         }
 
         private CompletionStage<Admission> finish(Handshake tls, Wire wire, ByteString flight) {
@@ -226,7 +240,7 @@ public final class HostingEnd {
 
         private CompletionStage<Admission> admitted(
                 Session session, Function<KeyExchange, Acceptance> acceptance, Consumer<Step.Refused> refusal) {
-            return checks.check(new PeerQuery(dial.terms().serviceId(), false, session.peer), required)
+            return checks.check(new PeerQuery(dial.terms().serviceId(), false, session.peer), mode.needsController())
                     .thenApply(dialer -> new Admission.Proved(dialer, acceptance, refusal));
         }
     }

@@ -31,10 +31,23 @@ public record LocalEnd(
      */
     Optional<Identity> ready(boolean required, String role) {
         Optional<Identity> own = identity.get();
-        Optional<String> obstacle = own.isEmpty() ? Optional.of("it is not logged in") : Handshake.obstacle(own.get());
+        Optional<String> obstacle = obstacle(own);
         if (obstacle.isPresent() && required) {
-            throw new VerificationException("the " + role + " cannot verify connections: " + obstacle.get());
+            throw new VerificationException(unable(role, obstacle.get()));
         }
         return obstacle.isPresent() ? Optional.empty() : own;
+    }
+
+    /** Why {@link #ready} was empty. */
+    String unable(String role) {
+        return unable(role, obstacle(identity.get()).orElse("it was not ready"));
+    }
+
+    private static String unable(String role, String obstacle) {
+        return "the " + role + " cannot verify connections: " + obstacle;
+    }
+
+    private static Optional<String> obstacle(Optional<Identity> own) {
+        return own.isEmpty() ? Optional.of("it is not logged in") : Handshake.obstacle(own.get());
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.transport.verified;
 
+import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
@@ -43,6 +44,49 @@ final class PeerChecks {
      * is empty otherwise.
      */
     CompletionStage<Optional<VerifiedPeer>> check(PeerQuery query, boolean required) {
+        String role = query.hosts() ? "host" : "dialer";
+        return answer(query, required ? TIMEOUT : PATIENCE).handle((peer, failure) -> {
+            if (failure == null && peer.isEmpty()) {
+                throw new VerificationException("verification failed: the " + role
+                        + "'s certificate belongs to no identity that may " + (query.hosts() ? "bind" : "dial")
+                        + " the service"
+                        + (query.instance().isEmpty() ? "" : " as instance '" + PlainText.of(query.instance()) + "'"));
+            }
+            if (failure != null && required) {
+                throw new VerificationException(
+                        "verification failed: no controller has confirmed the " + role + ": " + reason(failure));
+            }
+            return failure == null ? peer : Optional.empty();
+        });
+    }
+
+    /**
+     * Fails with {@link VerificationException} unless a controller says that the peer needs no proof.
+     *
+     * @param query without a certificate
+     * @param why there is no proof
+     */
+    CompletionStage<Void> excuse(PeerQuery query, String why) {
+        return answer(query, TIMEOUT).handle((anyone, failure) -> {
+            if (failure != null) {
+                throw new VerificationException(
+                        "no controller has said whether the service needs a verified connection (" + reason(failure)
+                                + "), and " + why);
+            }
+            if (anyone.isEmpty()) {
+                throw new VerificationException(
+                        "a verified connection is required between ends that 'up' has enrolled, but " + why);
+            }
+            return null;
+        });
+    }
+
+    private static String reason(Throwable failure) {
+        Throwable cause = Cause.of(failure);
+        return cause instanceof TimeoutException ? "timed out" : Explanation.of(cause);
+    }
+
+    private CompletionStage<Optional<VerifiedPeer>> answer(PeerQuery query, Duration patience) {
         long now = local.nanos().getAsLong();
         String retirements = local.identity()
                 .get()
@@ -64,23 +108,7 @@ final class PeerChecks {
             return CompletableFuture.completedStage(Optional.of(known.peer()));
         }
         Request request = request(query, now);
-        String role = query.hosts() ? "host" : "dialer";
-        return request.answer()
-                .copy()
-                .orTimeout((required ? TIMEOUT : PATIENCE).toNanos() - (now - request.nanos()), TimeUnit.NANOSECONDS)
-                .handle((peer, failure) -> {
-                    if (failure == null && peer.isEmpty()) {
-                        throw new VerificationException("verification failed: the " + role
-                                + "'s certificate belongs to no identity that may " + (query.hosts() ? "bind" : "dial")
-                                + " the service");
-                    }
-                    if (failure != null && required) {
-                        Throwable cause = Cause.of(failure);
-                        throw new VerificationException("verification failed: no controller has confirmed the " + role
-                                + ": " + (cause instanceof TimeoutException ? "timed out" : Explanation.of(cause)));
-                    }
-                    return failure == null ? peer : Optional.empty();
-                });
+        return request.answer().copy().orTimeout(patience.toNanos() - (now - request.nanos()), TimeUnit.NANOSECONDS);
     }
 
     private Request request(PeerQuery query, long now) {

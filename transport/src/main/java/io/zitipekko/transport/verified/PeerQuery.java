@@ -12,12 +12,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks a controller whose certificate this is, and whether that identity may use a service.
+ * Asks a controller whose certificate this is, and whether that identity may use a service. Without a certificate, asks
+ * whether the peer needs no proof.
  *
  * @param hosts whether the peer is the host, which must be allowed to bind. Otherwise it must be allowed to dial
  * @param chain leaf first
+ * @param instance that the dial names, if the peer is the host; else empty
+ * @param trial {@link Trial#shown}, if a dialer without proof claims to be a controller's trial; else empty
  */
-public record PeerQuery(String serviceId, boolean hosts, List<X509Certificate> chain) {
+public record PeerQuery(String serviceId, boolean hosts, List<X509Certificate> chain, String instance, String trial) {
+    /** The answer if the peer needs no proof. */
+    public static final VerifiedPeer ANYONE = new VerifiedPeer("", "");
+
+    public PeerQuery(String serviceId, boolean hosts, List<X509Certificate> chain) {
+        this(serviceId, hosts, chain, "", "");
+    }
+
+    public PeerQuery about(String dialedInstance, String shownTrial) {
+        return new PeerQuery(serviceId, hosts, chain, dialedInstance, shownTrial);
+    }
+
     /** @throws IllegalArgumentException unless the text has some certificates */
     public static PeerQuery of(String serviceId, boolean hosts, String pem) {
         List<X509Certificate> chain;
@@ -34,10 +48,15 @@ public record PeerQuery(String serviceId, boolean hosts, List<X509Certificate> c
 
     /** @throws IllegalArgumentException if the message is malformed */
     public static PeerQuery from(Message request) {
-        return of(
-                request.headers().string(EdgeHeader.SERVICE_ID).orElse(""),
-                request.headers().bool(EdgeHeader.PEER_HOSTS),
-                request.bodyText());
+        Headers headers = request.headers();
+        String service = headers.string(EdgeHeader.SERVICE_ID).orElse("");
+        boolean hosts = headers.bool(EdgeHeader.PEER_HOSTS);
+        return (request.body().isEmpty()
+                        ? new PeerQuery(service, hosts, List.of())
+                        : of(service, hosts, request.bodyText()))
+                .about(
+                        headers.string(EdgeHeader.PEER_INSTANCE).orElse(""),
+                        headers.string(EdgeHeader.PEER_TRIAL).orElse(""));
     }
 
     /** The request of a router's tunneler. */
@@ -45,6 +64,8 @@ public record PeerQuery(String serviceId, boolean hosts, List<X509Certificate> c
         Headers headers = Headers.builder()
                 .string(EdgeHeader.SERVICE_ID, serviceId)
                 .bool(EdgeHeader.PEER_HOSTS, hosts)
+                .string(EdgeHeader.PEER_INSTANCE, instance)
+                .string(EdgeHeader.PEER_TRIAL, trial)
                 .build();
         return Message.of(ControlContentType.VERIFY_PEER, headers, Pem.write(chain));
     }

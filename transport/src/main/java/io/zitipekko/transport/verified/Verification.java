@@ -2,6 +2,7 @@ package io.zitipekko.transport.verified;
 
 import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.edge.EdgeHeader;
+import io.zitipekko.transport.tls.SslEngines;
 import java.util.List;
 
 /** Whether an end verifies the other. */
@@ -9,6 +10,8 @@ public enum Verification {
     OFF,
     /** If the other end can. A router can prevent it. */
     PREFERRED,
+    /** Unless a controller says that the other end needs no proof. */
+    AUTO,
     REQUIRED;
 
     /** A service with a config of this type requires verification. */
@@ -20,6 +23,19 @@ public enum Verification {
      */
     public static final String SESSION_CERTIFICATE_MARK = "-verified";
 
+    /**
+     * Ends the query of an enrollment by {@code up} or {@code server}. It asks for the mark of an own end, unless this machine
+     * cannot verify.
+     */
+    public static String ownEndParameter() {
+        return SslEngines.hasHybridGroup() ? "&ownEnd=true" : "";
+    }
+
+    /** Whether a proof that no controller confirms is refused. It may be a router's. */
+    boolean needsController() {
+        return this == AUTO || this == REQUIRED;
+    }
+
     /** Whether a dialer's data offers verification. */
     public static boolean isOffered(PeerData ofDialer) {
         return ofDialer.string(EdgeHeader.CONNECTION_MARKER)
@@ -30,6 +46,15 @@ public enum Verification {
     /** Whether a host's data takes up that offer. Only the two ends know whether the proof then holds. */
     public static boolean isAnswered(PeerData ofHost) {
         return ofHost.bytes(EdgeHeader.PUBLIC_KEY).filter(Step::isAnswer).isPresent();
+    }
+
+    /** Tells a router's tunneler that its end of this circuit is {@link #AUTO}. Only controllers write the data that it gets. */
+    public static PeerData autoIn(PeerData toTunneler) {
+        return toTunneler.with(EdgeHeader.AUTO_VERIFIED, new byte[] {1});
+    }
+
+    public static boolean isAuto(PeerData ofController) {
+        return ofController.has(EdgeHeader.AUTO_VERIFIED);
     }
 
     /** Adds an offer to a dial that will be closed as soon as it is answered. */

@@ -142,7 +142,7 @@ final class LaterDialsTest {
         return hosts.computeIfAbsent(host, name -> new HostingEnd(end(name)))
                 .admit(
                         new HostingEnd.Request(TERMS, Optional.of(exchange.publicKey()), Optional.of(offer), "router"),
-                        true,
+                        Verification.REQUIRED,
                         hello -> {
                             wire.hello = hello;
                             return wire;

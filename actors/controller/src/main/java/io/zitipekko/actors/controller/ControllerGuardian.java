@@ -159,7 +159,15 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             TlsServerProtocol control = fabric.acceptor().protocol(system);
             settings.fleet().ifPresent(fleet -> getContext()
                     .spawn(FleetHost.create(fleet, settings, model, cluster, control, fabric.invitation()), "fleet"));
-            Diagnosis diagnosis = new Diagnosis(settings, model, cluster, fabric, sessions.identities(), events, clock);
+            Diagnosis diagnosis = new Diagnosis(
+                    settings,
+                    model,
+                    cluster,
+                    fabric,
+                    sessions.identities(),
+                    sessions.peers().trials(),
+                    events,
+                    clock);
             Running running = new Running(
                     new ControllerContext(settings, model, cluster, fabric.directory(), sessions, oidc, events, clock),
                     diagnosis,

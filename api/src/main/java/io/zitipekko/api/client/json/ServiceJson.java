@@ -3,17 +3,21 @@ package io.zitipekko.api.client.json;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.ConfigType;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.ConfigTypeId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.OwnEnds;
 import io.zitipekko.api.entity.Links;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
@@ -32,12 +36,21 @@ public final class ServiceJson {
      * @param configTypes ids or names of the requested config types, or {@code all}
      */
     public static ObjectNode of(
-            Service service, Identity identity, PostureQueries.Asker asker, Set<String> configTypes, ModelView view) {
+            Service service,
+            AuthenticatedSession session,
+            PostureQueries.Asker asker,
+            Set<String> configTypes,
+            ModelView view) {
+        Identity identity = session.identity();
         ObjectNode out = Shapes.base(service, "services", Links.below("services"));
         out.put("name", service.name());
         out.put("encryptionRequired", service.encryptionRequired());
         // Our own field: this controller has the operation verify-peer.
         out.put("verifiable", true);
+        AuthenticatorId login = session.session().authenticatorId();
+        if (login != null && AutoVerification.isOn(view, service) && OwnEnds.has(view, login)) {
+            out.put("autoVerified", true);
+        }
         out.put("terminatorStrategy", service.terminatorStrategy());
         out.put("maxIdleTimeMillis", service.maxIdleTimeMillis());
         ArrayNode attributes = out.putArray("roleAttributes");

@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
@@ -198,6 +199,7 @@ final class ChangeList {
                             host -> host.type().equals(Identities.TYPE_DEFAULT)
                                     && view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, host.id())
                                             .isEmpty()));
+            out.put("autoVerified", AutoVerification.isOn(view, service));
             out.set("clients", names(view, service, PolicyType.DIAL, client -> true));
         });
         return out;

@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.transport.verified.Verification;
@@ -124,7 +125,7 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
     List<Entry> parts() {
         List<String> self = List.of("@" + service);
         List<String> configs = new ArrayList<>(List.of("@" + service + INTERCEPT, "@" + service + HOST));
-        boolean verified = fields.path("verified").asBoolean();
+        boolean verified = fields.path("verified").booleanValue();
         if (verified) {
             configs.add("@" + service + VERIFIED);
         }
@@ -140,11 +141,12 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
         if (verified) {
             parts.add(config(VERIFIED, Verification.CONFIG_TYPE, Json.object()));
         }
-        parts.add(part(
-                Sections.SERVICES,
-                "",
-                lists(Map.of("configs", configs, "roleAttributes", list("roleAttributes"))),
-                Map.of("configs", "configs", "roleAttributes", "roleAttributes")));
+        ObjectNode values = lists(Map.of("configs", configs, "roleAttributes", list("roleAttributes")));
+        if (fields.path("verified").isBoolean() && !verified) {
+            values.putObject("tags").put(AutoVerification.TAG, AutoVerification.OFF);
+        }
+        parts.add(
+                part(Sections.SERVICES, "", values, Map.of("configs", "configs", "roleAttributes", "roleAttributes")));
         parts.add(part(
                 Sections.SERVICE_POLICIES,
                 BIND,

@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.ConfigId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -114,8 +115,8 @@ final class Exposures {
         Optional<ConfigId> verified = entities.find(Configs.TYPE, Configs.BY_NAME, name + Exposure.VERIFIED)
                 .filter(config -> name.equals(Ownership.exposed(config)))
                 .map(Config::id);
-        if (verified.isPresent()) {
-            out.put("verified", true);
+        if (verified.isPresent() || AutoVerification.isOff(service)) {
+            out.put("verified", verified.isPresent());
         }
         set(
                 out,

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -406,6 +407,12 @@ final class Planner {
             lost = reading.fabric().circuitsLostIn(after, reading.now());
         }
         access.addTo(report, lost, before);
+        new LiftedVerification(before, after)
+                .addTo(
+                        report,
+                        exposed.stream().map(Exposure::service).collect(Collectors.toSet()),
+                        request.all(),
+                        time);
         if (exposed.size() == 1) {
             report.set("exposed", ChangeList.reach(exposed.get(0), after));
         }

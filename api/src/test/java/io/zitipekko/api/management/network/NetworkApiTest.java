@@ -93,6 +93,13 @@ class NetworkApiTest {
         apply("{'expose': {'vault': {'verified': false}}}", ", 'merge': true");
 
         assertThat(world.filtered("configs", "name=\"vault.verified\"").data()).isEmpty();
+        assertThat(world.get("network").data().at("/expose/vault/verified")).isEqualTo(json("false"));
+        assertExportsChangeNothing();
+
+        apply("{'expose': {'vault': {'verified': 'auto'}}}", ", 'merge': true");
+
+        assertThat(world.get("network").data().at("/expose/vault"))
+                .isEqualTo(json("{'on': 'db1', 'to': '127.0.0.1:8200'}"));
         apply("{}", ", 'unexpose': ['vault']");
     }
 

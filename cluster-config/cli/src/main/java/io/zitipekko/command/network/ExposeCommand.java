@@ -3,12 +3,19 @@ package io.zitipekko.command.network;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.RoleAttributes;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Stack;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code expose}: a network file with one service in short form. */
@@ -73,11 +80,30 @@ public final class ExposeCommand extends ServiceCommand {
 
     @Option(
             names = "--verified",
-            negatable = true,
+            arity = "0..1",
+            paramLabel = "WHEN",
+            preprocessor = WithoutValue.class,
             description = "Require both ends of each connection to prove their identity, so that no router can read or"
-                    + " forge it. OpenZiti's SDKs and tunnelers cannot use the service then.")
+                    + " forge it: true, false, or auto (default), which requires it while 'up' has enrolled all ends."
+                    + " Without a value: true. OpenZiti's SDKs and tunnelers cannot use the service then.")
     @Nullable
-    Boolean verified;
+    String verified;
+
+    @Option(names = "--no-verified", description = "The same as --verified=false.")
+    boolean unverified;
+
+    /** Keeps {@code expose --verified db} from taking the service for a value. */
+    static final class WithoutValue implements IParameterPreprocessor {
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli's signature
+        public boolean preprocess(Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+            if (!"=".equals(info.get("separator"))
+                    && (rest.isEmpty() || !rest.peek().matches("auto|true|false"))) {
+                rest.push("true");
+            }
+            return false;
+        }
+    }
 
     @Option(names = "--configs", split = ",", paramLabel = "CONFIG", description = "Further configs of the service.")
     @Nullable
@@ -102,8 +128,14 @@ public final class ExposeCommand extends ServiceCommand {
         put(fields, "posture", posture);
         put(fields, "configs", configs);
         put(fields, "roleAttributes", attributes.given());
-        if (verified != null) {
-            fields.put("verified", verified);
+        if (unverified && verified != null) {
+            throw new CommandFailure("--verified and --no-verified contradict each other: leave one out");
+        }
+        String when = unverified ? "false" : verified;
+        if (when != null && when.matches("(?i)true|false")) {
+            fields.put("verified", Boolean.parseBoolean(when));
+        } else if (when != null) {
+            fields.put("verified", when.toLowerCase(Locale.ROOT));
         }
         if (to != null) {
             fields.put("to", to);
@@ -129,6 +161,10 @@ public final class ExposeCommand extends ServiceCommand {
         String ports = joined(exposed.path("ports"), ",");
         PlanOutput.println("Clients reach " + service + " at " + joined(exposed.path("addresses"), " and ")
                 + (ports.matches("\\d+") ? ", port " : ", ports ") + ports + ".");
+        if (exposed.path("autoVerified").asBoolean() && !new PlanOutput(report, true, false).isLifted()) {
+            PlanOutput.println(
+                    "Its connections must be verified, as long as all its clients and hosts join with 'up'.");
+        }
         exposed.path("unenrolledHosts")
                 .forEach(host -> PlanOutput.println("Its host " + host.asText()
                         + " has not enrolled yet: run 'up' there with its token. For a new token: "

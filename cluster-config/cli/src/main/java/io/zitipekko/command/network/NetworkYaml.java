@@ -245,10 +245,10 @@ final class NetworkYaml {
         if (plain && NULLS.contains(text)) {
             return NODES.nullNode();
         }
-        if (shape.allows("string")) {
+        String word = text.toLowerCase(Locale.ROOT);
+        if (shape.allows("string") && !(shape.allows("boolean") && (YES.contains(word) || NO.contains(word)))) {
             return NODES.textNode(text);
         }
-        String word = text.toLowerCase(Locale.ROOT);
         if (shape.allows("boolean")
                 ? YES.contains(word) || NO.contains(word)
                 : plain && (word.equals("true") || word.equals("false"))) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,6 +46,18 @@ final class PlanOutput {
             printConnections();
             println("");
         }
+        if (isLifted()) {
+            // Scripts compare the output of a plan without changes.
+            Consumer<String> out =
+                    hasChanges() ? PlanOutput::println : line -> System.err.println(TerminalText.line(line));
+            out.accept("Verification is lifted by identities that 'up' has not enrolled:");
+            printEffect(report.path("lifted"), "! %s may %s %s without proof", out);
+            out.accept("");
+        }
+    }
+
+    boolean isLifted() {
+        return report.path("lifted").path("pairs").asLong() > 0;
     }
 
     private void printChanges() {
@@ -113,19 +126,23 @@ final class PlanOutput {
     }
 
     private static void printEffect(JsonNode effect, String sentence) {
+        printEffect(effect, sentence, PlanOutput::println);
+    }
+
+    private static void printEffect(JsonNode effect, String sentence, Consumer<String> out) {
         long unlisted = effect.path("pairs").asLong();
         for (JsonNode group : effect.path("groups")) {
             long identities = group.path("identityCount").asLong();
             long services = group.path("serviceCount").asLong();
             unlisted -= identities * services;
-            println("  "
+            out.accept("  "
                     + sentence.formatted(
                             names(group.path("identities"), identities, "identities"),
                             group.path("type").asText().equals("Dial") ? "dial" : "host",
                             names(group.path("services"), services, "services")));
         }
         if (unlisted > 0) {
-            println("  " + sentence.charAt(0) + " and likewise " + count(unlisted, "more pair", "more pairs")
+            out.accept("  " + sentence.charAt(0) + " and likewise " + count(unlisted, "more pair", "more pairs")
                     + " of identity and service");
         }
     }

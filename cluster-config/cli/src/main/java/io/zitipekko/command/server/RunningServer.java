@@ -171,7 +171,7 @@ final class RunningServer {
                     .toList();
             String token = new Invitations(client, LOG::info)
                     .router(name, hosts, new Invitation(roles, Duration.ofHours(1), true, Optional.empty()));
-            RouterEnrollment.enroll(config, token, Optional.of(login.url()));
+            RouterEnrollment.enrollOwnEnd(config, token, Optional.of(login.url()), Optional.empty());
             // Its former certificate cannot confirm, but it ran here.
             client.deleteIfPresent("unconfirmed-routers", client.resolve("edge-routers", "name:" + name));
         }

@@ -14,7 +14,7 @@ import io.zitipekko.command.tunnel.UpTunneler;
 import io.zitipekko.config.RouterConfigReader;
 import io.zitipekko.node.router.RouterEnrollment;
 import io.zitipekko.pki.PkiFolder;
-import io.zitipekko.sdk.enroll.Enrollment;
+import io.zitipekko.sdk.enroll.OwnEnrollment;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
 import io.zitipekko.transport.text.Explanation;
@@ -194,7 +194,7 @@ public final class UpCommand implements Callable<Integer> {
         home.requireRoom();
         // An identity that is invited again does not leave its PKCS #11 token unasked.
         Optional<Pkcs11Url> url = key.or(() -> new UpKeys(home).urlIn(file));
-        String identity = Enrollment.withOneTimeToken(token.jwt(), RouterEnrollment.hostName(), url)
+        String identity = OwnEnrollment.withOneTimeToken(token.jwt(), RouterEnrollment.hostName(), url)
                 .toJson();
         if (Files.exists(file)) {
             // An identity that was invited again. Its old key stays, in case the token came from another network.

@@ -59,7 +59,7 @@ record UpRouter(UpHome home, Optional<TransportAddress> address) {
             PkiFolder.write(home.routerFile(), generated(controllers.get(0)), "rw-------");
         }
         try {
-            RouterEnrollment.enroll(config(), token.jwt(), Optional.empty(), key);
+            RouterEnrollment.enrollOwnEnd(config(), token.jwt(), Optional.empty(), key);
         } catch (RuntimeException e) {
             if (before.isEmpty()) {
                 Files.delete(home.routerFile());

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.CommandLines;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -14,12 +15,19 @@ import io.zitipekko.command.quickstart.VerifiedExchange;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.node.controller.StoreCopy;
 import io.zitipekko.node.trace.TracedSystem;
+import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
+import io.zitipekko.sdk.auth.ApiSession;
+import io.zitipekko.sdk.auth.ServiceDetail;
+import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.transport.address.FreePorts;
+import io.zitipekko.transport.tls.SslContexts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -190,6 +198,84 @@ class ServerIT {
     }
 
     @Test
+    void aServiceBetweenEndsOfUpIsVerifiedUntilAnotherIdentityMayUseIt() throws Exception {
+        String token = invite("web1");
+        int port = FreePorts.neighbors(1);
+        String expose = "expose web --on web1 --to " + port + " --allow #web";
+        assertThat(run(expose.split(" "))).contains("must be verified").doesNotContain("lifted");
+        String wendy = up("wendy", invite("wendy --role web")).toString();
+        up("robot", invite("robots --uses 1 --role web"));
+        ServerSocket listening = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+        Thread host = inBackground("host", "-i", up("web1", token).toString(), "web", "127.0.0.1:" + port);
+        try (listening) {
+            await().atMost(PATIENCE)
+                    .until(() -> !list("terminators", "service.name=\"web\"").isEmpty());
+
+            assertThat(explain()).contains("accepted a trial connection", "verification required (auto)");
+            assertThat(run("ping", "web", "-i", wendy)).contains("verified, post-quantum");
+            assertThat(status()).doesNotContain("lifted");
+            assertThat(needsNoProof(wendy, "Bind")).isFalse();
+
+            Path dave = Files.writeString(folder.resolve("dave.jwt"), invite("dave"));
+            run("enroll", dave.toString(), "-o", machine("dave.json"));
+            Path file = Files.writeString(folder.resolve("web.yml"), "identities: {dave: {roleAttributes: web}}");
+            String lifts = "! dave may dial web without proof";
+
+            assertThat(run("plan", file.toString())).contains(lifts);
+            run("apply", file.toString());
+            assertThat(run("expose", "web", "--port", "80")).contains(lifts).doesNotContain("must be verified");
+            assertThat(status()).contains("verification of 'web' is lifted by 'dave':");
+            assertThat(explain()).contains("only the host must prove itself: lifted by 'dave'");
+            assertThat(needsNoProof(wendy, "Bind")).isFalse();
+
+            assertThat(run("expose", "--verified", "web")).contains("verified: (not set) -> true");
+            assertThat(run("expose", "web", "--no-verified")).contains("verified: true -> false");
+            assertThat(status())
+                    .contains("unverified connections are accepted by")
+                    .doesNotContain("lifted");
+            assertThat(run("expose", "web", "--verified", "auto")).contains(lifts);
+            assertThat(refusal("expose", "web", "--verified=maybe")).contains("one of auto, true, false");
+            assertThat(run("expose", "web", "--on", "web1,router1,dave")).contains("! dave may host web without proof");
+            assertThat(needsNoProof(wendy, "Bind")).isTrue();
+        } finally {
+            end(host);
+            run("unexpose", "web");
+        }
+    }
+
+    /** The exit code says that the client is offline. */
+    private static String explain() {
+        return printed(() -> CommandLines.run("explain", "wendy", "web"));
+    }
+
+    /** Asks as an own end does before it goes on with a peer of the service {@code web} that gives no proof. */
+    private static boolean needsNoProof(String identityFile, String type) throws IOException {
+        ZitiIdentityFile identity = ZitiIdentityFile.read(Path.of(identityFile));
+        ActorSystem<Void> system = TracedSystem.ofApplication("application", LocalSystem.config("ziti-application"));
+        try {
+            ZitiContext ziti =
+                    ZitiContext.connect(system, identity).toCompletableFuture().join();
+            ServiceDetail web = ziti.knownService("web").toCompletableFuture().join();
+            assertThat(web.autoVerified()).isTrue();
+            ApiSession session = ziti.apiSession().toCompletableFuture().join();
+            return new ControllerClient(identity.controllers(), SslContexts.client(session.routerIdentity()), PATIENCE)
+                    .post(
+                            "/services/" + web.id() + "/verify-peer",
+                            JsonNodeFactory.instance
+                                    .objectNode()
+                                    .put("type", type)
+                                    .put("unproved", true),
+                            session.token())
+                    .toCompletableFuture()
+                    .join()
+                    .path("allowed")
+                    .asBoolean();
+        } finally {
+            system.terminate();
+        }
+    }
+
+    @Test
     void aRouterBehindNatLinksButAdvertisesNothingAndKeepsToItsLimits() throws InterruptedException, IOException {
         Thread router = inBackground("up", invite("office --router"), "--home", machine("office"), "--no-host");
         try (ServerSocketChannel lan = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
@@ -198,6 +284,8 @@ class ServerIT {
 
             assertThat(list("edge-routers", "name=\"office\"").findValue("supportedProtocols"))
                     .isEmpty();
+            assertThat(run("expose", "lan", "--on", "office", "--to", "1", "--dry-run"))
+                    .doesNotContain("lifted");
 
             int port = lan.socket().getLocalPort();
             run("expose", "nas", "--on", "office", "--to", "127.0.0.1:" + port, "--allow", "router1");

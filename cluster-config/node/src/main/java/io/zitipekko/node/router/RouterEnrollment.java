@@ -31,6 +31,7 @@ import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.PastedToken;
 import io.zitipekko.transport.text.SavedText;
+import io.zitipekko.transport.verified.Verification;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -73,6 +74,17 @@ public final class RouterEnrollment {
 
     /** @param newKey a key in a PKCS #11 token. Its URL replaces the key file if the enrollment succeeds */
     public static String enroll(RouterConfig file, String token, Optional<String> url, Optional<Pkcs11Url> newKey) {
+        return enroll(file, token, url, newKey, "");
+    }
+
+    /** For a router that {@code up} or {@code server} runs: asks for the mark of an own end. */
+    public static String enrollOwnEnd(
+            RouterConfig file, String token, Optional<String> url, Optional<Pkcs11Url> newKey) {
+        return enroll(file, token, url, newKey, Verification.ownEndParameter());
+    }
+
+    private static String enroll(
+            RouterConfig file, String token, Optional<String> url, Optional<Pkcs11Url> newKey, String parameters) {
         SignedJWT jwt;
         JWTClaimsSet claims;
         try {
@@ -113,7 +125,7 @@ public final class RouterEnrollment {
         keyFile.ifPresent(PkiFolder::requireWritable);
         KeyPair keys = newKey.isPresent() ? KeyPairs.p256(newKey) : keys(file);
         Csr csr = Csr.create(subject(file.csr(), claims.getSubject()), names(file.csr()), keys);
-        JsonNode data = post(http, method, claims.getJWTID(), csr);
+        JsonNode data = post(http, method, claims.getJWTID(), parameters, csr);
         String cert = required(data, "cert");
         // The token of a fleet names no router. Only the certificate tells the id.
         String id = CertificateNames.commonName(Pem.certificates(cert).get(0));
@@ -235,14 +247,17 @@ public final class RouterEnrollment {
         return new AlternativeNames(csr.dnsNames(), csr.ipAddresses(), csr.uris(), csr.emails());
     }
 
-    private static JsonNode post(PinnedHttp http, String method, String token, Csr csr) {
+    private static JsonNode post(PinnedHttp http, String method, String token, String parameters, Csr csr) {
         String body = JSON.createObjectNode()
                 .put("certCsr", csr.pem())
                 .put("serverCertCsr", csr.pem())
                 .put("name", hostName())
                 .toString();
         HttpAnswer answer = http.send(
-                "POST", "/edge/client/v1/enroll?method=" + method + "&token=" + token, "application/json", body);
+                "POST",
+                "/edge/client/v1/enroll?method=" + method + "&token=" + token + parameters,
+                "application/json",
+                body);
         try {
             JsonNode json = JSON.readTree(answer.body());
             if (answer.status() != 200) {

@@ -156,7 +156,8 @@ public final class SdkOverlay implements Overlay {
                                 Map.Entry::getKey, config -> config.getValue().toString())),
                 cost == null ? OptionalInt.empty() : OptionalInt.of(cost),
                 Optional.ofNullable(identity.precedences().get(service.id()))
-                        .map(own -> Precedence.valueOf(own.name())));
+                        .map(own -> Precedence.valueOf(own.name())),
+                service.autoVerified());
     }
 
     @Override

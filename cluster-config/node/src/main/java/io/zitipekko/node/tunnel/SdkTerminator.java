@@ -72,6 +72,7 @@ final class SdkTerminator implements Terminator {
         if (!before.service().name().equals(other.service().name())
                 || before.service().encrypted() != other.service().encrypted()
                 || before.service().requiresVerification() != other.service().requiresVerification()
+                || before.service().autoVerified() != other.service().autoVerified()
                 || before.maxRouters() != other.maxRouters()) {
             close();
             live = bind(other);

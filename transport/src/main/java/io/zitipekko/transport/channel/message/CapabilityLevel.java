@@ -27,6 +27,7 @@ public enum CapabilityLevel {
      * A controller knows strict mode and bound legacy sessions, and a router takes digests of legacy tokens.
      * A router confirms its exclusion, and a controller stores that.
      * A controller knows retired keys and routers, and sends them to routers.
+     * Controllers store own ends, and tell them whether a peer needs no proof.
      */
     GUARDED(4);
 

@@ -1,8 +1,14 @@
 package io.zitipekko.actors.controller.diagnosis;
 
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.Terminator;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.VerifiedServices;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One of the connections that a dial depends on.
@@ -18,6 +24,33 @@ public record Connection(String kind, String from, String to, String protection,
         if (VerifiedServices.requires(view, service)) {
             return "verification required";
         }
+        if (AutoVerification.isOn(view, service)) {
+            return "encrypted, verification auto";
+        }
         return service.encryptionRequired() ? "encrypted, verification optional" : "encryption not required";
+    }
+
+    /** What holds between this client, or any own end, and this host. */
+    static String ends(ModelView view, Service service, Optional<IdentityId> client, Terminator host) {
+        if (!AutoVerification.isOn(view, service)) {
+            return ends(view, service);
+        }
+        AutoVerification rule = new AutoVerification(view);
+        boolean own = client.map(id -> AutoVerification.isOwn(view, id)).orElse(true)
+                && host.hostId() != null
+                && AutoVerification.isOwn(view, host.hostId());
+        boolean ofHost = own && rule.demandsProof(service, PolicyType.BIND, host.instanceId());
+        boolean ofClient = own && rule.demandsProof(service, PolicyType.DIAL, "");
+        if (ofHost && ofClient) {
+            return "verification required (auto)";
+        }
+        String demanded = ofHost
+                ? "only the host must prove itself"
+                : ofClient ? "only the client must prove itself" : "verification optional";
+        Stream<String> lifters = Stream.concat(
+                ofHost ? Stream.empty() : rule.lifters(service, PolicyType.BIND).stream(),
+                ofClient ? Stream.empty() : rule.lifters(service, PolicyType.DIAL).stream());
+        String names = Names.some(lifters);
+        return "encrypted, " + demanded + (names.isEmpty() ? "" : ": lifted by " + names);
     }
 }

@@ -13,6 +13,7 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
 import io.zitipekko.actors.controller.fabric.path.Path;
 import io.zitipekko.actors.controller.identity.IdentityStatus;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
+import io.zitipekko.actors.controller.session.TrialTokens;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -81,6 +82,7 @@ public final class Diagnosis {
     private final ControllerCluster cluster;
     private final FabricDirectory fabric;
     private final TrialDials trials;
+    private final TrialTokens trialTokens;
     private final LiveIdentities identities;
     private final InstantSource clock;
     private final TrialQuota quota;
@@ -101,6 +103,7 @@ public final class Diagnosis {
             ControllerCluster cluster,
             Fabric fabric,
             LiveIdentities identities,
+            TrialTokens trialTokens,
             EventBus events,
             InstantSource clock) {
         this.settings = settings;
@@ -108,6 +111,7 @@ public final class Diagnosis {
         this.cluster = cluster;
         this.fabric = fabric.directory();
         this.trials = fabric.trials();
+        this.trialTokens = trialTokens;
         this.identities = identities;
         this.clock = clock;
         this.quota = new TrialQuota(clock);
@@ -232,7 +236,7 @@ public final class Diagnosis {
                             && add(steps, policies::bind)
                             && add(steps, () -> policies.host(identity, question.instance()));
                     return goesOn
-                            ? new RouteSteps(view, fabric, trials, quota, dials, question, service)
+                            ? new RouteSteps(view, fabric, trials, trialTokens, quota, dials, question, service)
                                     .from(ingresses, mayDial)
                             : CompletableFuture.completedStage(RouteSteps.Found.NOTHING);
                 })
@@ -264,7 +268,7 @@ public final class Diagnosis {
                 "service",
                 client.map(id -> Names.identity(view, id)).orElse("any client"),
                 Names.hostName(view, chosen.terminator()),
-                Connection.ends(view, service),
+                Connection.ends(view, service, client, chosen.terminator()),
                 "its config");
         return new Connections(view, fabric, cluster, chosen.path(), true)
                 .all(client, Optional.of(chosen.terminator()), api)

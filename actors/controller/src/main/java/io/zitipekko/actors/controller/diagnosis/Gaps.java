@@ -24,8 +24,12 @@ public record Gaps(boolean strict, List<Gap> open) {
     public record Gap(String name, String text) {}
 
     /** One for each kind of gap, in the order of {@code status}. */
-    private static final List<Function<ModelView, Optional<Gap>>> CHECKS =
-            List.of(Gaps::strictMode, Gaps::exclusions, Gaps::routerNames);
+    private static final List<Function<ModelView, Optional<Gap>>> CHECKS = List.of(
+            Gaps::strictMode,
+            Gaps::exclusions,
+            Gaps::routerNames,
+            VerificationGaps::lifted,
+            VerificationGaps::optional);
 
     public static Gaps of(ModelView view) {
         return new Gaps(

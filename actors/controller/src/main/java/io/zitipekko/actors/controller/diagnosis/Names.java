@@ -26,9 +26,13 @@ final class Names {
 
     /** The first few names in order, and the number of the others. */
     static String some(Stream<String> names) {
+        return some(names, MOST);
+    }
+
+    static String some(Stream<String> names, int most) {
         List<String> all = names.distinct().sorted().toList();
-        return all.stream().limit(MOST).map(Names::quoted).collect(Collectors.joining(", "))
-                + (all.size() > MOST ? " and " + (all.size() - MOST) + " more" : "");
+        return all.stream().limit(most).map(Names::quoted).collect(Collectors.joining(", "))
+                + (all.size() > most ? " and " + (all.size() - most) + " more" : "");
     }
 
     static String router(ModelView view, RouterId id) {

@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
 import io.zitipekko.actors.controller.fabric.path.Path;
+import io.zitipekko.actors.controller.session.TrialTokens;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
@@ -40,6 +41,7 @@ record RouteSteps(
         ModelView view,
         FabricDirectory fabric,
         TrialDials trials,
+        TrialTokens tokens,
         TrialQuota quota,
         DialResults dials,
         Question question,
@@ -200,7 +202,7 @@ record RouteSteps(
         String host = "host " + Names.host(view, terminator);
         boolean datagrams = terminator.address().startsWith("udp:")
                 || target(Optional.ofNullable(terminator.hostId())).datagrams();
-        return trials.attempt(dial, chosen).thenApply(result -> {
+        return trials.attempt(dial, chosen, tokens::marker).thenApply(result -> {
             result.map(failure -> PlainText.of(RefusalText.reason(failure.reason())))
                     .ifPresentOrElse(
                             reason -> dials.failed(service.id().value(), reason),

@@ -29,10 +29,12 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Orphans;
+import io.zitipekko.actors.model.type.OwnEnds;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -183,8 +185,13 @@ public final class Enrollments {
 
     /** Uses a token of method {@code ott}. Signs the request and creates the certificate authenticator. */
     public CompletionStage<EnrolledIdentity> enrollOtt(String token, String csrPem, Proposal.Source source) {
+        return enrollOtt(token, csrPem, false, source);
+    }
+
+    private CompletionStage<EnrolledIdentity> enrollOtt(
+            String token, String csrPem, boolean own, Proposal.Source source) {
         return signing.run(() -> signIdentity(live(token, METHOD_OTT), csrPem))
-                .thenCompose(signed -> use(signed, source));
+                .thenCompose(signed -> use(signed, own, source));
     }
 
     /**
@@ -192,10 +199,13 @@ public final class Enrollments {
      * creates an identity.
      *
      * @param host becomes a part of a new identity's name; may be empty
+     * @param own whether to mark the certificate as one of {@link OwnEnds}
      */
     public CompletionStage<EnrolledIdentity> enrollOtt(
-            String token, String host, String csrPem, Proposal.Source source) {
-        return keys.knows(token) ? keys.enroll(token, host, csrPem, source) : enrollOtt(token, csrPem, source);
+            String token, String host, String csrPem, boolean own, Proposal.Source source) {
+        return keys.knows(token)
+                ? keys.enroll(token, host, csrPem, own, source)
+                : enrollOtt(token, csrPem, own, source);
     }
 
     private Signed<EnrolledIdentity> signIdentity(Enrollment enrollment, String csrPem) {
@@ -299,13 +309,24 @@ public final class Enrollments {
      */
     public CompletionStage<EnrolledRouter> enrollRouter(
             String token, String requestedName, String clientCsrPem, String serverCsrPem, Proposal.Source source) {
+        return enrollRouter(token, requestedName, clientCsrPem, serverCsrPem, false, source);
+    }
+
+    /** @param own whether to mark the router as one of {@link OwnEnds}. Not with a fleet's token, because routers keep that */
+    public CompletionStage<EnrolledRouter> enrollRouter(
+            String token,
+            String requestedName,
+            String clientCsrPem,
+            String serverCsrPem,
+            boolean own,
+            Proposal.Source source) {
         Optional<Fleet> fleet = fleets.withToken(token);
         if (fleet.isPresent()) {
             return fleets.enroll(fleet.get(), requestedName, clientCsrPem, serverCsrPem, source);
         }
         return signing.run(
                         () -> signRouter(live(token, METHOD_EROTT, METHOD_TROTT), clientCsrPem, serverCsrPem, source))
-                .thenCompose(signed -> use(signed, source));
+                .thenCompose(signed -> use(signed, own, source));
     }
 
     /** The token of a fleet, signed with this controller's key; empty if routers cannot enroll with it now. */
@@ -381,11 +402,19 @@ public final class Enrollments {
      * and fails.
      */
     private <T> CompletionStage<T> use(Signed<T> signed, Proposal.Source source) {
+        return use(signed, false, source);
+    }
+
+    private <T> CompletionStage<T> use(Signed<T> signed, boolean own, Proposal.Source source) {
         Enrollment enrollment = signed.enrollment();
         String subject = EnrollmentTokens.subject(enrollment);
         Proposal.Author author =
                 new Proposal.Author(enrollment.identityId() != null ? "identity" : "router", subject, subject, source);
-        return model.propose(new Proposal(List.of(new Change.Delete(TYPE, enrollment.id()), signed.change()), author))
+        List<Change> changes = new ArrayList<>(List.of(new Change.Delete(TYPE, enrollment.id()), signed.change()));
+        if (signed.change() instanceof Change.Put<?> enrolled) {
+            changes.addAll(OwnEnds.after(enrolled.entity(), own, model.view()));
+        }
+        return model.propose(new Proposal(changes, author))
                 .thenApply(commit -> signed.answer())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         ModelException.is(failure, ModelException.Kind.NOT_FOUND)

@@ -19,6 +19,7 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EnrollmentKeys;
 import io.zitipekko.actors.model.type.Ephemeral;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.OwnEnds;
 import io.zitipekko.transport.retry.Backoff;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -26,6 +27,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -92,7 +94,8 @@ public final class KeyEnrollments {
     }
 
     /** @param host the name that the machine claims; may be empty */
-    CompletionStage<EnrolledIdentity> enroll(String secret, String host, String csrPem, Proposal.Source source) {
+    CompletionStage<EnrolledIdentity> enroll(
+            String secret, String host, String csrPem, boolean own, Proposal.Source source) {
         IdentityId id = new IdentityId(ids.next());
         return signing.run(() -> {
                     // A key that is no longer valid costs no signature.
@@ -100,7 +103,7 @@ public final class KeyEnrollments {
                     Meta meta = Meta.created(clock.instant(), Map.of());
                     return IdentityCertificates.sign(authority, id, csrPem, new AuthenticatorId(ids.next()), meta);
                 })
-                .thenCompose(signed -> inTurn(() -> store(secret, host, signed, source, new Backoff(RETRY)))
+                .thenCompose(signed -> inTurn(() -> store(secret, host, signed, own, source, new Backoff(RETRY)))
                         .thenApply(stored -> new EnrolledIdentity(id, signed.chainPem())));
     }
 
@@ -131,13 +134,19 @@ public final class KeyEnrollments {
 
     /** Tries again if another controller has counted a use meanwhile. */
     private CompletionStage<Void> store(
-            String secret, String host, IdentityCertificates signed, Proposal.Source source, Backoff backoff) {
+            String secret,
+            String host,
+            IdentityCertificates signed,
+            boolean own,
+            Proposal.Source source,
+            Backoff backoff) {
         EnrollmentKey key = valid(secret);
         Identity identity = identity(signed.authenticator().identityId(), key, host);
-        List<Change> changes = List.of(
+        List<Change> changes = new ArrayList<>(List.of(
                 new Change.Put<>(EnrollmentKeys.TYPE, key.withUses(key.uses() + 1), key),
                 new Change.Put<>(Identities.TYPE, identity, null),
-                new Change.Put<>(Authenticators.TYPE, signed.authenticator(), null));
+                new Change.Put<>(Authenticators.TYPE, signed.authenticator(), null)));
+        changes.addAll(OwnEnds.after(signed.authenticator(), own, model.view()));
         Proposal.Author author = new Proposal.Author("identity", identity.id().value(), identity.name(), source);
         return model.propose(new Proposal(changes, author))
                 .<Void>thenApply(commit -> null)
@@ -152,7 +161,7 @@ public final class KeyEnrollments {
                                     () -> {},
                                     CompletableFuture.delayedExecutor(
                                             backoff.next().toMillis(), TimeUnit.MILLISECONDS))
-                            .thenCompose(later -> store(secret, host, signed, source, backoff));
+                            .thenCompose(later -> store(secret, host, signed, own, source, backoff));
                 });
     }
 

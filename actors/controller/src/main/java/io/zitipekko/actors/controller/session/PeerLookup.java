@@ -14,9 +14,12 @@ import io.zitipekko.actors.model.id.ApiSessionId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.policy.Instances;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
@@ -50,6 +53,7 @@ public final class PeerLookup {
     private final Model model;
     private final CertificateLogin logins;
     private final ProvedPaths issued;
+    private final TrialTokens trials;
     private final BoundedWork work;
     private final Supplier<CompletionStage<Boolean>> catchUp;
     private final InstantSource clock;
@@ -58,15 +62,21 @@ public final class PeerLookup {
     public PeerLookup(
             Model model,
             NetworkCa authority,
+            TrialTokens trials,
             BoundedWork work,
             Supplier<CompletionStage<Boolean>> catchUp,
             InstantSource clock) {
         this.model = model;
         this.logins = new CertificateLogin(authority);
         this.issued = new ProvedPaths(authority.rootsAndIntermediates());
+        this.trials = trials;
         this.work = work;
         this.catchUp = catchUp;
         this.clock = clock;
+    }
+
+    public TrialTokens trials() {
+        return trials;
     }
 
     /** Whether the identity may be the other end of this peer. Nobody else gets an answer. */
@@ -75,7 +85,8 @@ public final class PeerLookup {
     }
 
     /**
-     * Empty, whatever the reason, unless the certificate is of an identity that may use the service as the query says. Only
+     * Empty, whatever the reason, unless the certificate is of an identity that may use the service as the query says, or the
+     * query has none and the peer needs no proof. Only
      * an up-to-date controller says no, because the peer may have enrolled or renewed at another one. Any other fails.
      */
     public CompletionStage<Optional<VerifiedPeer>> find(PeerQuery query) {
@@ -93,12 +104,25 @@ public final class PeerLookup {
     private CompletionStage<Optional<VerifiedPeer>> known(PeerQuery query) {
         return work.run(() -> {
             ModelView view = model.view();
+            if (query.chain().isEmpty()) {
+                return needsNoProof(query, view) ? Optional.of(PeerQuery.ANYONE) : Optional.empty();
+            }
             Instant now = clock.instant();
             return owner(new PresentedCertificates(query.chain()), view, now)
                     .filter(identity ->
                             !identity.disabled(now) && allows(view, identity.id(), query.serviceId(), query.hosts()))
+                    .filter(identity ->
+                            Instances.admits(view, new ServiceId(query.serviceId()), query.instance(), identity.id()))
                     .map(identity -> new VerifiedPeer(identity.id().value(), identity.name()));
         });
+    }
+
+    private boolean needsNoProof(PeerQuery query, ModelView view) {
+        PolicyType peer = query.hosts() ? PolicyType.BIND : PolicyType.DIAL;
+        return trials.isGenuine(query.trial())
+                || view.get(Services.TYPE, new ServiceId(query.serviceId()))
+                        .filter(service -> !new AutoVerification(view).demandsProof(service, peer, query.instance()))
+                        .isPresent();
     }
 
     private static boolean allows(ModelView view, IdentityId identity, String service, boolean hosts) {

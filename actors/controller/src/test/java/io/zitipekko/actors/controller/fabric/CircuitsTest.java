@@ -22,9 +22,12 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServiceBuilder;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.OwnEnds;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Terminators;
@@ -48,6 +51,7 @@ import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
+import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +61,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -613,6 +618,61 @@ class CircuitsTest {
         network.change(Samples.replace(Identities.TYPE, enabled, enabled.withDisabled(network.clock.instant(), null)));
         Message disabled = Message.of(request.contentType(), request.headers(), request.body());
         assertThat(EdgeError.from(tunneler.ask(disabled)).code()).isEqualTo(EdgeErrorCode.ACCESS_DENIED);
+    }
+
+    @Test
+    void onlyTunnelersThatAreOwnEndsAreToldToAskBeforeTheyGoOnWithoutProof() {
+        FakeRouter tunneler = network.enroll("r4", true);
+        tunneler.connect();
+        tunneler.reportLink("l4", "r2", 1, true);
+        awaitLink("l4");
+        network.change(
+                Samples.put(plain.with()
+                        .id(new ServiceId("auto"))
+                        .name("auto")
+                        .encryptionRequired(true)
+                        .meta(Samples.META.updated(Samples.THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)))
+                        .build()),
+                Samples.put(new Terminator(
+                        new TerminatorId("t2"),
+                        Samples.META,
+                        new ServiceId("auto"),
+                        new RouterId("r2"),
+                        "tunnel",
+                        "t2",
+                        "",
+                        new byte[0],
+                        0,
+                        Precedence.DEFAULT,
+                        Map.of(),
+                        null)),
+                Samples.put(Samples.servicePolicy(
+                        "tp", PolicyType.DIAL, Semantic.ANY_OF, List.of("@r4"), List.of("@auto"))));
+        egress.egressData = PeerData.EMPTY.with(EdgeHeader.PUBLIC_KEY, new byte[32]);
+        byte[] request = CreateTunnelCircuitV2Request.newBuilder()
+                .setServiceName("auto")
+                .putAllPeerData(egress.egressData.values())
+                .build()
+                .toByteArray();
+
+        for (int marked = 0; marked < 2; marked++) {
+            Message answer = tunneler.ask(Message.of(
+                    ControlContentType.CREATE_TUNNEL_CIRCUIT_V2_REQUEST,
+                    io.zitipekko.transport.channel.message.Headers.EMPTY,
+                    request));
+
+            assertThat(Verification.isAuto(new PeerData(FakeRouter.parse(CreateTunnelCircuitV2Response.parser(), answer)
+                            .getPeerDataMap())))
+                    .isEqualTo(marked == 1);
+            assertThat(Verification.isAuto(
+                            new PeerData(route(egress, marked).getEgress().getPeerDataMap())))
+                    .isEqualTo(marked == 1);
+            if (marked == 0) {
+                network.change(Stream.of("r2", "r4")
+                        .flatMap(id -> OwnEnds.after(Samples.router(id, true), true, network.model.view()).stream())
+                        .toArray(Change[]::new));
+            }
+        }
     }
 
     @Test

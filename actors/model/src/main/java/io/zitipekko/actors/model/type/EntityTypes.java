@@ -27,6 +27,7 @@ public final class EntityTypes {
             PostureChecks.TYPE,
             Cas.TYPE,
             Authenticators.TYPE,
+            OwnEnds.TYPE,
             Enrollments.TYPE,
             ServicePolicies.TYPE,
             EdgeRouterPolicies.TYPE,

@@ -19,6 +19,7 @@ import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.ControlContentType;
 import io.zitipekko.transport.control.ControlHeader;
 import io.zitipekko.transport.control.EdgeError;
+import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Request;
 import io.zitipekko.transport.control.proto.edge.CreateTunnelCircuitV2Response;
 import io.zitipekko.transport.edge.EdgeHeader;
@@ -205,6 +206,9 @@ final class ServiceDials {
         ByteString answer = response.getPeerDataOrDefault(EdgeHeader.PUBLIC_KEY, ByteString.EMPTY);
         if (answer.isEmpty()) {
             throw new IllegalStateException("the service requires encryption, but its host sent no key");
+        }
+        if (Verification.isAuto(new PeerData(response.getPeerDataMap()))) {
+            keys.raiseToAuto();
         }
         return keys.finish(answer.toByteArray(), local::wire, dial.timeout().orElse(HANDSHAKE_TIMEOUT))
                 .thenApply(

@@ -22,6 +22,7 @@ import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.verified.Admission;
 import io.zitipekko.transport.verified.DialTerms;
 import io.zitipekko.transport.verified.HostingEnd;
+import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.verified.Wire;
 import java.time.Duration;
 import java.util.Optional;
@@ -96,7 +97,7 @@ final class TunnelDialer implements EgressDialer {
                     dial.peerData().bytes(EdgeHeader.PUBLIC_KEY),
                     dial.peerData().string(EdgeHeader.CONNECTION_MARKER),
                     parts.router().value());
-            dialers.admit(request, binding.service().requiresVerification(), hello -> {
+            dialers.admit(request, verification(binding.service()), hello -> {
                         attach();
                         Wire wire = local.wire();
                         early = true;
@@ -116,6 +117,13 @@ final class TunnelDialer implements EgressDialer {
                         fail(failure);
                         return null;
                     });
+        }
+
+        private Verification verification(Service service) {
+            if (service.requiresVerification()) {
+                return Verification.REQUIRED;
+            }
+            return Verification.isAuto(dial.peerData()) ? Verification.AUTO : Verification.PREFERRED;
         }
 
         private void attach() {

@@ -19,8 +19,10 @@ import io.zitipekko.transport.control.proto.edge.CreateTunnelTerminatorResponseV
 import io.zitipekko.transport.control.proto.edge.UpdateTunnelTerminatorRequest;
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.verified.PeerQuery;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,6 +35,8 @@ class TunnelController extends SilentControllers {
     final Map<String, UpdateTunnelTerminatorRequest> updates = new ConcurrentHashMap<>();
     final AtomicInteger updatesToRefuse = new AtomicInteger();
     final AtomicInteger terminatorsToRefuse = new AtomicInteger();
+    /** Whether a peer needs no proof. */
+    volatile boolean lifted;
     /** The services whose last announcement was a repetition. */
     final Set<String> repeated = ConcurrentHashMap.newKeySet();
 
@@ -96,6 +100,11 @@ class TunnelController extends SilentControllers {
                 Set<String> removed = Set.copyOf(
                         RemoveTerminatorsRequest.parseFrom(message.bodyBytes()).getTerminatorIdsList());
                 terminators.values().removeIf(terminator -> removed.contains(terminator.getAddress()));
+            }
+            case ControlContentType.VERIFY_PEER -> {
+                return PeerQuery.reply(Optional.of(PeerQuery.ANYONE)
+                        .filter(anyone ->
+                                lifted && PeerQuery.from(message).chain().isEmpty()));
             }
             default -> throw new AssertionError("unexpected message " + message.contentType());
         }

@@ -29,6 +29,7 @@ import io.zitipekko.transport.control.proto.edge.CreateTunnelTerminatorRequestV2
 import io.zitipekko.transport.edge.EdgeErrorCode;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.edge.RetryHint;
+import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.xgress.XgressOptions;
 import io.zitipekko.transport.xgress.end.CircuitMemory;
 import io.zitipekko.transport.xgress.end.CircuitTimer;
@@ -96,6 +97,8 @@ final class TunnelerTest {
     /** Replaces peer data of the client. */
     private volatile Map<Integer, ByteString> more = Map.of();
 
+    /** Is added to the host's peer data. */
+    private volatile PeerData toDialer = PeerData.EMPTY;
     /** How often the controller routes each circuit. */
     private volatile int attempts = 1;
 
@@ -117,7 +120,8 @@ final class TunnelerTest {
                             CreateTunnelCircuitV2Response.newBuilder()
                                     .setCircuitId(id)
                                     .setAddress(id + "-in")
-                                    .putAllPeerData(result.peerData().values())
+                                    .putAllPeerData(
+                                            result.peerData().merge(toDialer).values())
                                     .build()
                                     .toByteArray())
                     : EdgeError.of(EdgeErrorCode.INTERNAL, RetryHint.DEFAULT, result.error())
@@ -366,6 +370,29 @@ final class TunnelerTest {
                 Socket accepted = server.accept()) {
             assertThat(accepted.getInetAddress().getHostAddress()).isEqualTo("127.0.0.9");
             assertThat(client.isConnected()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dialer", "host"})
+    void anOwnEndGoesOnWithoutProofOnlyIfAControllerSaysSo(String own) throws Exception {
+        PeerData auto = Verification.autoIn(PeerData.EMPTY);
+        more = own.equals("host") ? auto.values() : Map.of();
+        toDialer = own.equals("dialer") ? auto : PeerData.EMPTY;
+        host("web", "tcp", server.getLocalPort(), true);
+
+        try (Socket client = connect()) {
+            assertThat(ends(client)).isTrue();
+        }
+        if (own.equals("dialer")) {
+            server.accept().close();
+        }
+
+        controller.lifted = true;
+        try (Socket client = connect();
+                Socket accepted = server.accept()) {
+            accepted.getOutputStream().write('!');
+            assertThat(client.getInputStream().read()).isEqualTo('!');
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.OptionalInt;
  * @param configs JSON texts by the name of their type
  * @param cost the identity's own cost for hosting this service; it overrides the configs
  * @param precedence likewise
+ * @param autoVerified whether {@code verified: auto} binds an SDK. A router learns that with each circuit
  */
 public record Service(
         String id,
@@ -21,9 +22,22 @@ public record Service(
         boolean mayBind,
         Map<String, String> configs,
         OptionalInt cost,
-        Optional<Precedence> precedence) {
+        Optional<Precedence> precedence,
+        boolean autoVerified) {
     public Service {
         configs = Map.copyOf(configs);
+    }
+
+    public Service(
+            String id,
+            String name,
+            boolean encrypted,
+            boolean mayDial,
+            boolean mayBind,
+            Map<String, String> configs,
+            OptionalInt cost,
+            Optional<Precedence> precedence) {
+        this(id, name, encrypted, mayDial, mayBind, configs, cost, precedence, false);
     }
 
     /** Whether both ends of each connection must prove their identity. */

@@ -270,7 +270,11 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         // Each attempt has its own time. Otherwise a silent router would use up that of the next one.
         Duration timeout = state.settings().network().routeTimeout();
         Map<RouterId, Route> routes = plan.creation(
-                attempt, timeout, TraceHeader.below(span, dial.clientData()), tags, dial.logFields(id, attempt));
+                attempt,
+                timeout,
+                TraceHeader.below(span, dial.toHost(state.model().view(), terminator)),
+                tags,
+                dial.logFields(id, attempt));
         awaited.addAll(routes.keySet());
         timers.startSingleTimer(TIMER, new TimedOut(attempt), timeout);
         for (Map.Entry<RouterId, Route> route : routes.entrySet()) {
@@ -425,7 +429,12 @@ public final class CircuitActor extends AbstractBehavior<CircuitActor.Command> {
         }
         Message answer;
         try {
-            answer = CircuitReply.success(request.message(), id.value(), plan().ingressAddress(), peerData, tags);
+            answer = CircuitReply.success(
+                    request.message(),
+                    id.value(),
+                    plan().ingressAddress(),
+                    dial.toDialer(state.model().view(), peerData),
+                    tags);
         } catch (IllegalArgumentException e) {
             return fail(new CircuitFailure(
                     CircuitFailure.Cause.ROUTER_ERR_GENERIC,

@@ -3,9 +3,11 @@ package io.zitipekko.actors.controller.fabric.circuit;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.RoutePlan;
 import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.VerifiedServices;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
@@ -17,6 +19,7 @@ import io.zitipekko.transport.control.proto.Route;
 import io.zitipekko.transport.edge.EdgeHeader;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.verified.DialTerms;
 import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.security.SecureRandom;
@@ -28,6 +31,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import org.apache.pekko.util.ByteString;
 
 /**
  * Finds out whether a dial would reach its host. A trial selects and routes like a real dial, and is unrouted as soon as
@@ -65,15 +70,20 @@ public final class TrialDials {
         return state.others().settling() || state.others().mayDoMore();
     }
 
-    /** Completes with nothing if the host has accepted. Never fails. */
-    public CompletionStage<Optional<Failure>> attempt(CircuitDial dial, TerminatorSelection.Chosen chosen) {
+    /**
+     * Completes with nothing if the host has accepted. Never fails.
+     *
+     * @param marker shows the host that a dial with these terms and this key is a trial
+     */
+    public CompletionStage<Optional<Failure>> attempt(
+            CircuitDial dial, TerminatorSelection.Chosen chosen, BiFunction<DialTerms, byte[], String> marker) {
         Optional<String> stale = state.lease().refusal();
         if (stale.isPresent()) {
             return CompletableFuture.completedFuture(
                     Optional.of(new Failure(chosen.path().ingress(), stale.get())));
         }
         CircuitId id = new CircuitId(UUID.randomUUID().toString());
-        PeerData sent = dial.clientData();
+        PeerData sent = dial.toHost(state.model().view(), chosen.terminator());
         boolean verified = VerifiedServices.requires(state.model().view(), dial.service());
         if (verified) {
             // The host begins a handshake, and connects to no server before its end.
@@ -85,6 +95,12 @@ public final class TrialDials {
             byte[] key = new byte[32];
             RANDOM.nextBytes(key);
             sent = sent.with(EdgeHeader.PUBLIC_KEY, key);
+            if (asksForProof(dial, chosen.terminator())) {
+                ByteString appData =
+                        ByteString.fromArray(sent.bytes(EdgeHeader.APP_DATA).orElse(new byte[0]));
+                DialTerms terms = new DialTerms(dial.service().id().value(), dial.instanceId(), appData);
+                sent = sent.with(EdgeHeader.CONNECTION_MARKER, marker.apply(terms, key));
+            }
         }
         Map<RouterId, Route> routes = RoutePlan.fresh(id, chosen.path(), chosen.terminator())
                 .creation(0, DIAL_TIMEOUT, sent, dial.tags(chosen.terminator()), dial.logFields(id, 0));
@@ -102,6 +118,13 @@ public final class TrialDials {
         }
         return first.whenComplete((done, never) ->
                 routes.keySet().forEach(router -> state.unroutes().unroute(router, id, true)));
+    }
+
+    private boolean asksForProof(CircuitDial dial, Terminator terminator) {
+        ModelView view = state.model().view();
+        return terminator.hostId() != null
+                && AutoVerification.isOn(view, dial.service())
+                && AutoVerification.isOwn(view, terminator.hostId());
     }
 
     private CompletionStage<RouteResult> route(RouterId router, Route route) {

@@ -12,6 +12,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.TerminatorId;
+import io.zitipekko.actors.model.policy.Instances;
 import io.zitipekko.actors.model.policy.LostAccess;
 import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.type.EdgeRouters;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A router that is away keeps its terminators. Dials pass over them. The router confirms them when it returns.
  *   <li>Each controller removes an SDK's terminators that have lost their right by itself, because all have the same
  *       model. A tunneler's terminators stay, but no dial uses them without the right.
+ *   <li>An instance with the name of an identity that may bind the service is only that identity's.
  *   <li>Two identities may claim one instance at two controllers at the same time. The first one keeps it. Only the
  *       tunnelers of several routers share an instance, so that another one serves when a router fails.
  * </ul>
@@ -241,7 +243,7 @@ public final class SoftTerminators {
         return wanted.instanceId().isEmpty()
                 ? List.of()
                 : ofService.ofInstance(wanted.instanceId()).stream()
-                        .filter(other -> !other.id().equals(wanted.id()) && sharesInstanceWithOther(other, wanted))
+                        .filter(other -> isRival(other, wanted))
                         .flatMap(other -> announced(other.id()).stream())
                         .toList();
     }
@@ -293,12 +295,30 @@ public final class SoftTerminators {
         if (wanted.instanceId().isEmpty()) {
             return true;
         }
+        if (isOfOther(wanted, model.view())) {
+            return false;
+        }
         for (Terminator other : ofService.ofInstance(wanted.instanceId())) {
-            if (!other.id().equals(wanted.id()) && sharesInstanceWithOther(other, wanted)) {
+            if (isRival(other, wanted)) {
                 return false;
             }
         }
         return configuredInstanceFree(wanted);
+    }
+
+    /** A terminator that took an identity's name before that identity could bind does not keep it out. */
+    private boolean isRival(Terminator other, Terminator wanted) {
+        ModelView view = model.view();
+        return !other.id().equals(wanted.id())
+                && sharesInstanceWithOther(other, wanted)
+                && !isOfOther(other, view)
+                && !isOfOther(wanted, view);
+    }
+
+    /** Whether its instance is the name of another host. One that an administrator has configured has no host. */
+    private static boolean isOfOther(Terminator terminator, ModelView view) {
+        IdentityId host = terminator.hostId();
+        return host != null && !Instances.admits(view, terminator.serviceId(), terminator.instanceId(), host);
     }
 
     private boolean configuredInstanceFree(Terminator wanted) {
@@ -498,8 +518,11 @@ public final class SoftTerminators {
                                 && view.policies().mayUse(host, terminator.serviceId(), terminator.routerId()));
     }
 
-    /** Whether dials may use the terminator now. Only the terminators of tunnelers stay while they lack a right. */
+    /** Whether dials may use the terminator now. Only those of tunnelers, and those with the name of another host, stay while they lack a right. */
     public boolean mayServe(Terminator terminator, ModelView view) {
+        if (isOfOther(terminator, view)) {
+            return false;
+        }
         IdentityId host = terminator.hostId();
         Announced announced = all.get(terminator.id());
         return host == null
@@ -514,8 +537,9 @@ public final class SoftTerminators {
     public Optional<String> refusal(Terminator terminator, ModelView view) {
         return Optional.ofNullable(terminator.hostId())
                 .filter(host -> !mayServe(terminator, view))
-                .map(host ->
-                        HostRefusal.text(view, host, terminator.serviceId(), terminator.routerId(), clock.instant()));
+                .map(host -> isOfOther(terminator, view)
+                        ? "instance '" + terminator.instanceId() + "' belongs to the identity of that name"
+                        : HostRefusal.text(view, host, terminator.serviceId(), terminator.routerId(), clock.instant()));
     }
 
     private boolean isEnabled(IdentityId host, ModelView view) {

@@ -7,7 +7,9 @@ import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators.Announce
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators.Announcement;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Precedence;
+import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
@@ -70,6 +72,29 @@ class TerminatorDirectoryTest {
 
         assertThat(soft.announce(terminator("x", "i5", "other"), null)).isEqualTo(Announcement.INSTANCE_TAKEN);
         assertThat(directory.ofInstance(SERVICE, "i5")).hasSize(1);
+    }
+
+    @Test
+    void theNameOfAnIdentityThatMayBindIsItsOwnInstance() {
+        Terminator early = terminator("early", "db1", "db2");
+        assertThat(soft.announce(early, null)).isEqualTo(Announcement.CREATED);
+        model.propose(Samples.proposal(
+                        Samples.put(Samples.service("web")),
+                        Samples.put(Samples.identity("db1")),
+                        Samples.put(Samples.identity("db2")),
+                        Samples.put(Samples.servicePolicy(
+                                "bind", PolicyType.BIND, Semantic.ANY_OF, List.of("#all"), List.of("#all")))))
+                .toCompletableFuture()
+                .join();
+
+        assertThat(soft.refusal(early, model.view())).contains("instance 'db1' belongs to the identity of that name");
+        assertThat(soft.announce(terminator("late", "db1", "db2"), null)).isEqualTo(Announcement.INSTANCE_TAKEN);
+        assertThat(soft.announce(tunneled("router", "db1", "r1"), null)).isEqualTo(Announcement.INSTANCE_TAKEN);
+        assertThat(soft.announce(terminator("own", "db1", "db1"), null)).isEqualTo(Announcement.CREATED);
+        assertThat(soft.take(new Announced(terminator("told", "db1", "db1"), null, Long.MAX_VALUE)))
+                .isPresent();
+        assertThat(soft.take(new Announced(terminator("older", "db1", "db2"), null, 1)))
+                .contains(List.of());
     }
 
     @Test

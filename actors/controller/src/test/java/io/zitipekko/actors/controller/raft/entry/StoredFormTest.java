@@ -15,6 +15,7 @@ import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.OwnEnd;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.RetiredKey;
@@ -22,7 +23,9 @@ import io.zitipekko.actors.model.entity.RetiredRouter;
 import io.zitipekko.actors.model.entity.RouterExclusion;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
+import io.zitipekko.actors.model.id.OwnEndId;
 import io.zitipekko.actors.model.id.RetiredKeyId;
 import io.zitipekko.actors.model.id.RouterExclusionId;
 import io.zitipekko.actors.model.id.RouterId;
@@ -39,6 +42,7 @@ import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Fleets;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
+import io.zitipekko.actors.model.type.OwnEnds;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
 import io.zitipekko.actors.model.type.RetiredKeys;
@@ -129,6 +133,9 @@ class StoredFormTest {
                                 RetiredRouters.TYPE,
                                 new RetiredRouter(new RouterId("r9"), Samples.META, "gone", Instant.EPOCH)),
                         put(Fleets.TYPE, fleet("f1")),
+                        put(
+                                OwnEnds.TYPE,
+                                new OwnEnd(new OwnEndId("a1"), Samples.META, new AuthenticatorId("a1"), null)),
                         put(EnrollmentKeys.TYPE, enrollmentKey("k1"))));
     }
 
@@ -187,6 +194,7 @@ class StoredFormTest {
                         "retired-keys",
                         "retired-routers",
                         "fleets",
+                        "own-ends",
                         "enrollment-keys");
     }
 

@@ -5,6 +5,8 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.SessionAccess;
 import io.zitipekko.actors.model.policy.StoredAccess;
 import io.zitipekko.actors.model.policy.VerifiedServices;
@@ -58,6 +60,21 @@ public record CircuitDial(
                 ? Optional.of("requires verified connections, but the host answered without proof:"
                         + " use the SDK or tunneler of ziti-pekko 0.2.0 or later")
                 : Optional.empty();
+    }
+
+    /** The client's data for the router of this terminator. */
+    public PeerData toHost(Entities entities, Terminator terminator) {
+        return terminator.binding().equals("tunnel") && AutoVerification.binds(entities, service, terminator.routerId())
+                ? Verification.autoIn(clientData)
+                : clientData;
+    }
+
+    /** The host's data for the router that has asked for the circuit. */
+    public PeerData toDialer(Entities entities, PeerData ofHost) {
+        return identity.filter(dialer -> AutoVerification.binds(entities, service, new RouterId(dialer.value())))
+                        .isPresent()
+                ? Verification.autoIn(ofHost)
+                : ofHost;
     }
 
     /** The service as the client addressed it: {@code instance@service} or {@code service}. */

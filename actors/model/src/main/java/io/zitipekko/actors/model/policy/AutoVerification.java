@@ -1,0 +1,139 @@
+package io.zitipekko.actors.model.policy;
+
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.ExternalJwtSigners;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.OwnEnds;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The rule of {@code verified: auto} in one state of the model: an {@link OwnEnds own end} demands proof of its peer, unless
+ * an identity that may be that peer is no own end. It cannot be decided for each connection, because a router can pose as
+ * such an identity. An instance keeps its results, for a report on many services. Not thread-safe.
+ */
+public final class AutoVerification {
+    /** A service's tag: {@code auto} turns the rule on, and {@code false} turns it off for one that {@code expose} made. */
+    public static final String TAG = "ziti-pekko-verified";
+
+    public static final String AUTO = "auto";
+    public static final String OFF = "false";
+
+    private record Selection(Semantic semantic, List<String> identityRoles) {}
+
+    private final ModelView view;
+    /** Thousands of services may allow the same thousands of identities. */
+    private final Map<Set<Selection>, List<String>> lifters = new HashMap<>();
+
+    private final Map<IdentityId, Boolean> lifting = new HashMap<>();
+
+    public AutoVerification(ModelView view) {
+        this.view = view;
+    }
+
+    /** Whether the rule is on for the service. It is not for one that always requires verification. */
+    public static boolean isOn(Entities entities, Service service) {
+        Map<String, Object> tags = service.meta().tags();
+        return service.encryptionRequired()
+                && (AUTO.equals(tags.get(TAG)) || tags.containsKey(Services.EXPOSED_TAG) && !isOff(service))
+                && !VerifiedServices.requires(entities, service);
+    }
+
+    public static boolean isOff(Service service) {
+        return OFF.equals(String.valueOf(service.meta().tags().get(TAG)));
+    }
+
+    /** Whether the rule binds the tunneler of this router. */
+    public static boolean binds(Entities entities, Service service, RouterId router) {
+        return isOn(entities, service) && OwnEnds.has(entities, router);
+    }
+
+    /** Whether the identity has a certificate with the mark, so that the rule binds it. */
+    public static boolean isOwn(Entities entities, IdentityId identity) {
+        return OwnEnds.has(entities, new RouterId(identity.value()))
+                || entities.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, identity).stream()
+                        .anyMatch(authenticator -> OwnEnds.has(entities, authenticator.id()));
+    }
+
+    /**
+     * Whether an own end must refuse a peer without proof.
+     *
+     * @param peer what the peer does
+     * @param instance that a dialer has named; may be empty
+     */
+    public boolean demandsProof(Service service, PolicyType peer, String instance) {
+        if (!isOn(view, service)) {
+            return VerifiedServices.requires(view, service);
+        }
+        Optional<IdentityId> only =
+                peer == PolicyType.BIND ? Instances.owner(view, service.id(), instance) : Optional.empty();
+        return only.map(Set::of).orElseGet(() -> view.policies().identities(service.id(), peer)).stream()
+                .noneMatch(this::lifts);
+    }
+
+    /** The sorted names of the identities that may use the service in this way, and so lift the requirement. */
+    public List<String> lifters(Service service, PolicyType type) {
+        Set<Selection> selections = view.policies().policiesOf(service.id()).stream()
+                .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
+                .filter(policy -> policy.type() == type)
+                .map(policy -> new Selection(policy.semantic(), policy.identityRoles()))
+                .collect(Collectors.toSet());
+        return lifters.computeIfAbsent(selections, first -> view.policies().identities(service.id(), type).stream()
+                .filter(id -> lifting.computeIfAbsent(id, this::lifts))
+                .flatMap(id -> view.get(Identities.TYPE, id).stream())
+                .map(Identity::name)
+                .sorted()
+                .toList());
+    }
+
+    /**
+     * Whether another program may log in as the identity. None can as one that is only invited, or that an administrator has
+     * disabled.
+     */
+    private boolean lifts(IdentityId id) {
+        Identity identity = view.get(Identities.TYPE, id).orElse(null);
+        if (identity == null || identity.disabled(Instant.MAX)) {
+            return false;
+        }
+        if (identity.type().equals(Identities.TYPE_ROUTER)) {
+            RouterId router = new RouterId(id.value());
+            return !OwnEnds.has(view, router)
+                    && view.get(EdgeRouters.TYPE, router)
+                            .filter(EdgeRouter::trusted)
+                            .isPresent();
+        }
+        List<Authenticator> authenticators = view.findAll(Authenticators.TYPE, Authenticators.BY_IDENTITY, id);
+        return identity.externalId() != null
+                || (authenticators.isEmpty()
+                        ? hasSigner(identity)
+                        : authenticators.stream().anyMatch(each -> !OwnEnds.has(view, each.id())));
+    }
+
+    /** Such a signer's token names the identity by its id. */
+    private boolean hasSigner(Identity identity) {
+        return view.all(ExternalJwtSigners.TYPE).stream()
+                .filter(signer -> signer.enabled() && !signer.useExternalId())
+                .anyMatch(signer -> view.get(AuthPolicies.TYPE, identity.authPolicyId())
+                        .filter(policy -> policy.extJwt().admits(signer.id()))
+                        .isPresent());
+    }
+}

@@ -1,0 +1,140 @@
+package io.zitipekko.actors.model.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.ExternalJwtSigners;
+import io.zitipekko.actors.model.type.OwnEnds;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.writer.InMemoryModel;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class AutoVerificationTest {
+    private static final Service DB = tagged(Map.of(Services.EXPOSED_TAG, "db"));
+
+    private final InMemoryModel model = InMemoryModel.create();
+
+    private static Service tagged(Map<String, Object> tags) {
+        return Samples.service("db")
+                .with()
+                .encryptionRequired(true)
+                .meta(Entity.Meta.created(Samples.THEN, tags))
+                .build();
+    }
+
+    @BeforeEach
+    void everybodyMayDialAndBind() {
+        change(Samples.put(DB));
+        for (PolicyType type : PolicyType.values()) {
+            change(Samples.put(
+                    Samples.servicePolicy(type.name(), type, Semantic.ANY_OF, List.of("#all"), List.of("@db"))));
+        }
+    }
+
+    private void change(Change... changes) {
+        model.propose(Samples.proposal(changes)).toCompletableFuture().join();
+    }
+
+    private void mark(Entity enrolled, boolean own) {
+        List<Change> marks = OwnEnds.after(enrolled, own, model.view());
+        if (!marks.isEmpty()) {
+            change(marks.toArray(Change[]::new));
+        }
+    }
+
+    private void enroll(String name, boolean own) {
+        Authenticator certificate = Samples.certificate("of-" + name, name);
+        change(Samples.put(Samples.identity(name)), Samples.put(certificate));
+        mark(certificate, own);
+    }
+
+    private List<String> lifters() {
+        AutoVerification rule = new AutoVerification(model.view());
+        List<String> lifters = rule.lifters(DB, PolicyType.DIAL);
+        assertThat(rule.demandsProof(DB, PolicyType.DIAL, "")).isEqualTo(lifters.isEmpty());
+        return lifters;
+    }
+
+    @Test
+    void itIsOnForExposedAndTaggedServices() {
+        assertThat(List.of(DB, tagged(Map.of(AutoVerification.TAG, "auto"))))
+                .allMatch(service -> AutoVerification.isOn(model.view(), service));
+        assertThat(List.of(
+                        tagged(Map.of()),
+                        tagged(Map.of(Services.EXPOSED_TAG, "db", AutoVerification.TAG, false)),
+                        DB.with().encryptionRequired(false).build()))
+                .noneMatch(service -> AutoVerification.isOn(model.view(), service));
+    }
+
+    @Test
+    void onlyAnIdentityAsWhichAnotherProgramMayLogInLiftsIt() {
+        enroll("own", true);
+        change(
+                Samples.put(Samples.identity("invited")),
+                Samples.put(Samples.identity("revoked").withDisabled(Samples.THEN, null)),
+                Samples.put(Samples.certificate("of-revoked", "revoked")));
+        assertThat(lifters()).isEmpty();
+
+        enroll("enrolled", false);
+        enroll("both", true);
+        change(
+                Samples.put(Samples.password("password", "both", "both")),
+                Samples.put(Samples.withExternalId(Samples.identity("external"), "sso")),
+                Samples.put(Samples.identity("locked")
+                        .withDisabled(Samples.THEN, Instant.now().plusSeconds(600))),
+                Samples.put(Samples.certificate("of-locked", "locked")));
+        assertThat(lifters()).containsExactly("both", "enrolled", "external", "locked");
+
+        change(Samples.put(ExternalJwtSigners.TYPE, Samples.signer("by-id", "by-id")));
+        assertThat(lifters()).contains("invited").doesNotContain("own");
+    }
+
+    @Test
+    void aMarkEndsWithItsAuthenticatorOrWithTheRoutersNextEnrollment() {
+        enroll("alice", true);
+        EdgeRouter office = Samples.router("office", true);
+        change(Samples.put(office));
+        mark(office, true);
+        assertThat(lifters()).isEmpty();
+
+        change(Samples.delete(Authenticators.TYPE, "of-alice"));
+        change(Samples.put(Samples.certificate("of-alice", "alice")));
+        mark(office, false);
+
+        assertThat(lifters()).containsExactly("alice", "office");
+    }
+
+    @Test
+    void anOlderControllerDoesNotStopAnEnrollment() {
+        change(Samples.put(Controllers.TYPE, Samples.controller("old")));
+
+        enroll("alice", true);
+
+        assertThat(lifters()).containsExactly("alice");
+    }
+
+    @Test
+    void anotherHostDoesNotLiftItForANamedInstance() {
+        enroll("db1", true);
+        enroll("db2", false);
+        AutoVerification rule = new AutoVerification(model.view());
+
+        assertThat(Stream.of("db1", "db2", "shard", "")
+                        .filter(instance -> rule.demandsProof(DB, PolicyType.BIND, instance)))
+                .containsExactly("db1");
+    }
+}

@@ -1,0 +1,42 @@
+package io.zitipekko.transport.verified;
+
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The marker of a controller's trial dial. It lets {@code explain} reach the server behind a host that refuses other dials
+ * without proof. A controller's token covers the terms and a key whose private half nobody has. So a router that repeats
+ * the dial can neither redirect it, nor read or send anything.
+ */
+public final class Trial {
+    private static final String PREFIX = "zt1.";
+    private static final int MAX_LENGTH = 4096;
+
+    private Trial() {}
+
+    /** What the token must name. */
+    public static String subject(DialTerms terms, byte[] dialerKey) {
+        return HexFormat.of().formatHex(terms.digest(dialerKey, 0, 0));
+    }
+
+    /** For the header {@code CONNECTION_MARKER}. */
+    public static String marker(String token) {
+        return PREFIX + token;
+    }
+
+    /** The subject as the host sees it, a space and the token. Empty if the dial is no trial. */
+    static String shown(HostingEnd.Request dial) {
+        return dial.marker()
+                .filter(marker -> marker.startsWith(PREFIX) && marker.length() <= MAX_LENGTH)
+                .flatMap(marker -> dial.dialerKey()
+                        .map(key -> subject(dial.terms(), key) + " " + marker.substring(PREFIX.length())))
+                .orElse("");
+    }
+
+    /** @param subjectOf the subject of a valid token; empty for any other text */
+    public static boolean isGenuine(String shown, Function<String, Optional<String>> subjectOf) {
+        int space = shown.indexOf(' ');
+        return space > 0 && subjectOf.apply(shown.substring(space + 1)).equals(Optional.of(shown.substring(0, space)));
+    }
+}
