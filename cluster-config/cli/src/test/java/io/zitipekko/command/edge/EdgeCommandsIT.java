@@ -564,7 +564,7 @@ class EdgeCommandsIT {
     }
 
     @Test
-    void aOneTimeTokenEnrollsAlthoughTheKeyFileIsMissing() {
+    void aOneTimeTokenEnrollsAlthoughTheKeyFileIsMissing() throws IOException {
         String token = folder.resolve("keyless.jwt").toString();
         run("edge", "create", "identity", "keyless", "-o", token);
 
