@@ -10,7 +10,6 @@ import io.zitipekko.transport.linux.OwnSockets;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -39,7 +38,9 @@ final class KernelRules implements Kernel {
     /** Null while the kernel's state is unknown. */
     private @Nullable State applied;
 
-    private List<String> routingSeen = List.of();
+    /** False after a failure, which leaves the routing unknown. */
+    private boolean routed;
+
     private long checkedAt = System.nanoTime();
     private boolean closed;
 
@@ -117,7 +118,7 @@ final class KernelRules implements Kernel {
             janitor.sweep();
             routing.clear();
             table.create();
-        } else if (!ours(shown).equals(routingSeen)) {
+        } else if (!routed || !isInForce(shown)) {
             LOG.warn("another program has removed the routing rules for interception: restoring them");
             // The table stays, because it knows the open connections.
             janitor.sweepRouting();
@@ -157,14 +158,13 @@ final class KernelRules implements Kernel {
     private void change(State next) throws IOException {
         changeTables(next);
         Wanted wanted = next.wanted();
-        // After a failure, the next call finds the routing changed.
-        routingSeen = List.of("unknown");
+        routed = false;
         for (IpFamily family : listeners.keySet()) {
             String routes = wanted.hostSources().isEmpty() ? "" : ip.run("", family.ipOption, "route", "show");
             int priority = Objects.requireNonNull(next.priorities().get(family));
             route(family, RoutingPlan.of(family, wanted, routes, priority));
         }
-        routingSeen = ours(showRouting(Wanted.NOTHING));
+        routed = true;
     }
 
     private boolean isAccepted(String rules) {
@@ -206,12 +206,9 @@ final class KernelRules implements Kernel {
         return shown;
     }
 
-    /** Our own lines only, so that the rules of other programs may come and go. */
-    private static List<String> ours(Map<IpFamily, String> shown) {
-        return shown.values().stream()
-                .flatMap(String::lines)
-                .filter(RoutingPlan::isOurs)
-                .toList();
+    private boolean isInForce(Map<IpFamily, String> shown) {
+        return routing.entrySet().stream()
+                .allMatch(plan -> RoutingPlan.isInForce(plan.getValue(), shown.getOrDefault(plan.getKey(), "")));
     }
 
     @Override

@@ -108,6 +108,18 @@ final class RoutingPlan {
         return shown.contains("not from all fwmark ");
     }
 
+    /**
+     * Compares with the plan, and not with an earlier output, which another program's flush may already have been in.
+     *
+     * @param shown the output of {@link #SHOW}
+     */
+    static boolean isInForce(Set<String> plan, String shown) {
+        return shown.lines().filter(RoutingPlan::isOurs).count()
+                >= plan.stream()
+                        .filter(command -> command.startsWith("rule ") || command.contains(" table " + MARKED))
+                        .count();
+    }
+
     /** Whether a rule or route that {@code ip} prints is part of the plan. */
     static boolean isOurs(String line) {
         return line.startsWith("local default dev lo proto kernel")

@@ -31,6 +31,25 @@ final class RoutingPlanTest {
     }
 
     @Test
+    void aPlanIsInForceOnlyWithEachOfItsRules() {
+        Set<String> plan = RoutingPlan.of(IpFamily.V4, Wanted.NOTHING, "", 100);
+        String shown =
+                """
+                0:\tfrom all lookup local
+                100:\tfrom all fwmark 0x7b/0x7f iif lo lookup main proto kernel
+                100:\tfrom all fwmark 0x7a/0x7f lookup 31280 proto kernel
+                100:\tfrom all fwmark 0x7b/0x7f lookup 31280 proto kernel
+                100:\tfrom all lookup 31281 proto kernel
+                32766:\tfrom all lookup main
+                32800:\tfrom all iif lo dport 1-65534 lookup 31282 proto kernel
+                local default dev lo proto kernel scope host
+                """;
+
+        assertThat(RoutingPlan.isInForce(plan, shown)).isTrue();
+        assertThat(RoutingPlan.isInForce(plan, shown.replace("31281", "52"))).isFalse();
+    }
+
+    @Test
     void ourRulesComeBeforeThoseOfOthersAndGoBackAfterwards() {
         String ours = "0:\tfrom all lookup local\n97:\tfrom all fwmark 0x7a/0x7f lookup 31280 proto kernel\n";
 
