@@ -106,7 +106,9 @@ final class TransparencyIT {
                 """
                 trap : INT
                 ./sandbox -- bash --norc -ic 'trap "echo interrupted; exit 7" INT; echo waiting; read -r _'
-                echo "code $?"; read -r line; echo "then $line"
+                echo "code $?"
+                # The line end after Ctrl-C may still be unread.
+                while read -r line && [ -z "$line" ]; do :; done; echo "then $line"
                 """);
         Running job = host.start(inFolder("exec env --default-signal script -qec 'bash session' /dev/null"));
         job.awaitLine("waiting");
