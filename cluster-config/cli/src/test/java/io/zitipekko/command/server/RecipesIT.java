@@ -262,7 +262,7 @@ final class RecipesIT {
         assertDialWorks();
         assertThat(idle.services().toCompletableFuture().join()).isEmpty();
         assertThat(run("list", "edge-routers", "-i", "remote")).containsPattern("router-127-0-0-1-\\w+ .*ziti-pekko-");
-        await("a new leader").atMost(PATIENCE).until(() -> CommandLines.run("invite", "probe", "-i", "remote") == 0);
+        await("a new leader").atMost(PATIENCE).untilAsserted(() -> run("invite", "probe", "-i", "remote"));
         run("up", token, "--enroll-only", "--home", folder.resolve("late").toString());
     }
 }
