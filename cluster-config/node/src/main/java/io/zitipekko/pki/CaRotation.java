@@ -39,6 +39,7 @@ public record CaRotation(Path root, String name) {
      * @return the certificates that were issued again
      */
     public List<Path> underIssuer(String issuer, Optional<Pkcs11Url> token) {
+        refuseLeftovers();
         PkiFolder pki = new PkiFolder(root);
         CertificateAuthority above = pki.authority(issuer);
         if (token.isEmpty() && pki.authority(name).key().getEncoded() == null) {
@@ -55,6 +56,7 @@ public record CaRotation(Path root, String name) {
 
     /** @param copy the folder of the new CA from another machine */
     public List<Path> toCopyIn(Path copy) {
+        refuseLeftovers();
         PkiFolder pki = new PkiFolder(root);
         CertificateAuthority before = pki.authority(name);
         return rotate(() -> {
@@ -84,10 +86,6 @@ public record CaRotation(Path root, String name) {
     private List<Path> rotate(Creation newCa) {
         PkiFolder pki = new PkiFolder(root);
         Path folder = root.resolve(name);
-        if (Files.exists(oldFolder())) {
-            throw new PkiException(oldFolder() + " is left from the last rotation: run '" + ProgramName.typed()
-                    + " pki retire " + oldCertificate() + "', and then delete that folder");
-        }
         FileOwner.refusal(pki.chainFile(name, name)).ifPresent(reason -> {
             throw new PkiException(reason);
         });
@@ -121,6 +119,31 @@ public record CaRotation(Path root, String name) {
             return List.copyOf(issued.keySet());
         } catch (IOException e) {
             throw new PkiException("CA '" + name + "' was not rotated: " + Explanation.of(e));
+        }
+    }
+
+    private void refuseLeftovers() {
+        Path folder = root.resolve(name);
+        if (Files.exists(oldFolder())) {
+            if (isInterrupted(folder)) {
+                throw new PkiException("the last rotation was interrupted: delete " + folder + " if it exists, rename "
+                        + oldFolder() + " to it, and run this command again");
+            }
+            throw new PkiException(oldFolder() + " is left from the last rotation: run '" + ProgramName.typed()
+                    + " pki retire " + oldCertificate() + "', and then delete that folder");
+        }
+    }
+
+    /** The old folder then has the only copy of some files. */
+    private boolean isInterrupted(Path folder) {
+        try {
+            return Stream.concat(
+                            files(oldFolder().resolve("keys")).stream(),
+                            files(oldFolder().resolve("certs")).stream()
+                                    .filter(file -> file.toString().endsWith(".chain.pem")))
+                    .anyMatch(file -> !Files.exists(folder.resolve(oldFolder().relativize(file))));
+        } catch (IOException e) {
+            throw new PkiException(oldFolder() + " is in the way, and holds no CA: " + Explanation.of(e));
         }
     }
 

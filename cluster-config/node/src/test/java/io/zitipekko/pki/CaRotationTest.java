@@ -50,6 +50,14 @@ class CaRotationTest {
     }
 
     @Test
+    void anInterruptedRotationDoesNotAdviseToDeleteTheOnlyKeys() throws Exception {
+        Files.move(root.resolve(CA), rotation.oldFolder());
+
+        assertThatThrownBy(() -> rotation.underIssuer("root-ca", Optional.empty()))
+                .hasMessageContainingAll("was interrupted", "rename " + rotation.oldFolder());
+    }
+
+    @Test
     void aWrongCopyChangesNothing(@TempDir Path elsewhere) {
         new PkiFolder(elsewhere).createRoot(CA, "other");
 
