@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -62,6 +63,8 @@ public final class EdgeChannel implements ChannelHandler {
     private volatile long latencyNanos = Long.MAX_VALUE;
     private volatile long lastHeard = System.nanoTime();
     private volatile long lastProbe = lastHeard;
+    private final AtomicReference<CompletableFuture<Boolean>> probing =
+            new AtomicReference<>(CompletableFuture.completedFuture(true));
     private volatile boolean closed;
     private volatile @Nullable Consumer<Message> subscriber;
 
@@ -256,6 +259,16 @@ public final class EdgeChannel implements ChannelHandler {
      * @return whether the router is there
      */
     public CompletionStage<Boolean> probe(Duration timeout) {
+        // A router answers one probe at a time, so a second one would time out and close a working channel.
+        CompletableFuture<Boolean> own = new CompletableFuture<>();
+        CompletableFuture<Boolean> current = probing.updateAndGet(last -> last.isDone() ? own : last);
+        if (current == own) {
+            var unused = sendProbe(timeout).whenComplete((there, failure) -> own.complete(failure == null && there));
+        }
+        return current.minimalCompletionStage();
+    }
+
+    private CompletionStage<Boolean> sendProbe(Duration timeout) {
         long sent = System.nanoTime();
         lastProbe = sent;
         byte[] stamp = ByteBuffer.allocate(8)

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.util.ByteString;
@@ -29,6 +30,7 @@ class EdgeChannelTest {
     private final List<String> closed = new ArrayList<>();
     private final List<Message> replies = new ArrayList<>();
     private boolean paused;
+    private int requests;
     private final ScheduledExecutorService time = CircuitTimer.thread("circuit-time");
     private final EdgeChannel edge =
             new EdgeChannel("router-1", "token", channel(), CircuitTimer.on(time), (ids, retirements) -> {});
@@ -67,6 +69,20 @@ class EdgeChannelTest {
         probeWithoutAnAnswer(() -> {});
 
         assertThat(closed).isEmpty();
+    }
+
+    @Test
+    void probesAtTheSameTimeShareOneRequestBecauseARouterAnswersOnlyOne() {
+        CompletionStage<Boolean> first = edge.probe(Duration.ofSeconds(10));
+        CompletionStage<Boolean> second = edge.probe(Duration.ofSeconds(10));
+
+        answer.complete(Message.of(2, Headers.EMPTY, ""));
+
+        assertThat(requests).isEqualTo(1);
+        assertThat(first).isCompletedWithValue(true);
+        assertThat(second).isCompletedWithValue(true);
+        edge.probe(Duration.ofSeconds(10));
+        assertThat(requests).isEqualTo(2);
     }
 
     @Test
@@ -125,7 +141,11 @@ class EdgeChannelTest {
                 Channel.class.getClassLoader(), new Class<?>[] {Channel.class}, (proxy, method, arguments) -> {
                     switch (method.getName()) {
                         case "request" -> {
+                            requests++;
                             return answer;
+                        }
+                        case "isClosed" -> {
+                            return !closed.isEmpty();
                         }
                         case "isPaused" -> {
                             return paused;
