@@ -384,7 +384,7 @@ public final class ZitiContext {
      * limit. The log has the reason for each wait. Use this method in applications that start together with their
      * machine. Cancel the {@link CompletionStage#toCompletableFuture future} to end the attempts.
      *
-     * @return the context after the log-in. Fails when a controller refuses the identity, when the identity has no
+     * @return the context after the login. Fails when a controller refuses the identity, when the identity has no
      *     certificate, or when its PKCS #11 token refuses the PIN
      */
     public static CompletionStage<ZitiContext> connectWhenReachable(

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Replaces an intermediate CA in a {@link PkiFolder}, and issues the certificates in its folder anew. They keep their keys,
+ * Replaces an intermediate CA in a {@link PkiFolder}, and reissues the certificates in its folder. They keep their keys,
  * names and paths, so no config file changes. The old CA's folder gets the suffix {@code .old}.
  */
 public record CaRotation(Path root, String name) {

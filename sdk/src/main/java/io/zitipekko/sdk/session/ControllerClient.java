@@ -147,7 +147,7 @@ public final class ControllerClient {
         return follower == null ? "" : follower.digest();
     }
 
-    /** Makes the following calls over new connections, whose servers are verified anew. */
+    /** Makes the following calls over new connections, whose servers are verified again. */
     public synchronized void reconnect() {
         use(tls);
     }

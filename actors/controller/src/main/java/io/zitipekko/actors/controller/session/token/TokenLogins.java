@@ -63,7 +63,7 @@ public final class TokenLogins {
                         .isPresent();
     }
 
-    /** Routers may have the bearer tokens of such a log-in, and their clients would go on showing them. */
+    /** Routers may have the bearer tokens of such a login, and their clients would keep sending them. */
     private static boolean precedesStrictMode(ModelView view, OidcClaims claims) {
         return claims.isBearer()
                 && StrictModes.since(view)
