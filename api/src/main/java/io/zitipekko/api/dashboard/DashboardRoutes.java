@@ -3,6 +3,7 @@ package io.zitipekko.api.dashboard;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
@@ -12,10 +13,12 @@ import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The dashboard's files, and below {@code data/} what they show. That JSON is private to the page, and may change with it. */
@@ -29,6 +32,7 @@ public final class DashboardRoutes {
 
     private final FabricDirectory fabric;
     private final Diagnosis diagnosis;
+    private final Contacts contacts;
     private final SharedResult<Snapshot> snapshot;
 
     private DashboardRoutes(ApiContext api, FabricDirectory fabric, Diagnosis diagnosis, Duration unmeasured) {
@@ -36,6 +40,8 @@ public final class DashboardRoutes {
         this.diagnosis = diagnosis;
         Traffic traffic = new Traffic();
         api.events().subscribe(traffic::on);
+        this.contacts = new Contacts(api.model(), api.clock().instant());
+        api.events().subscribe(contacts::on);
         this.snapshot = new SharedResult<>(
                 () -> new Snapshot(
                         api.model().view(),
@@ -64,25 +70,37 @@ public final class DashboardRoutes {
     }
 
     private Object data(RequestContext request, Snapshot network) {
-        String name = request.variable("name");
         String router = request.parameter("router").orElse("");
-        if (name.equals("overview")) {
-            return Overview.of(network, router);
-        }
-        String service = request.parameter("service").orElse("");
+        Supplier<Service> service =
+                () -> network.service(request.parameter("service").orElse(""));
+        Optional<Owner> owner = request.parameter("person")
+                .map(network::person)
+                .or(() -> request.parameter("identity").map(network::identity).map(Owner::of));
         Search search = Search.of(request);
         Tables tables = new Tables(network, fabric, search, request.now());
-        return switch (name) {
+        PeopleTables people = new PeopleTables(network, contacts, request.now());
+        AccessTables access = new AccessTables(network, request.now());
+        Function<PolicyType, Object> allowed = type ->
+                owner.map(who -> access.of(who, type, search)).orElseGet(() -> access.to(service.get(), type, search));
+        return switch (request.variable("name")) {
+            case "counts" -> Overview.Counts.of(network);
+            case "map" -> Overview.of(network, router);
             case "problems" -> tables.problems();
             case "controllers" -> tables.controllers();
             case "routers" -> tables.routers();
             case "links" -> tables.links(router);
             case "services" -> tables.services();
-            case "identities" -> tables.identities();
-            case "hosts" -> tables.hosts(service);
-            case "dialers" -> tables.allowed(service, PolicyType.DIAL);
-            case "binders" -> tables.allowed(service, PolicyType.BIND);
-            case "circuits" -> tables.circuits(service);
+            case "service" -> tables.service(service.get(), Names.MANY);
+            case "hosts" -> tables.hosts(service.get());
+            case "circuits" -> tables.circuits(service.get());
+            case "people" -> people.people(search);
+            case "person" ->
+                people.person(network.person(request.parameter("person").orElse("")), Names.MANY);
+            case "identities" -> people.identities(owner.map(Owner::identities).orElse(network.identities), search);
+            case "identity" ->
+                people.identity(network.identity(request.parameter("identity").orElse("")), Names.MANY);
+            case "dial" -> allowed.apply(PolicyType.DIAL);
+            case "bind" -> allowed.apply(PolicyType.BIND);
             case "refusals" ->
                 search.in(
                         diagnosis.refusals().all(),

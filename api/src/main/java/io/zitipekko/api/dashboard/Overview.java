@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The figures and the map of the first page. The map is bounded; the counts tell what it leaves out. */
+/** The figures and the map of the network. The map is bounded; the counts tell what it leaves out. */
 record Overview(Counts counts, List<Controller> controllers, List<Router> routers, List<Link> links) {
 
     static final int MOST_ROUTERS = 600;
@@ -28,7 +28,31 @@ record Overview(Counts counts, List<Controller> controllers, List<Router> router
             int servicesHosted,
             int identities,
             long identitiesOnline,
-            int circuits) {}
+            int people,
+            long peopleOnline,
+            int circuits) {
+
+        static Counts of(Snapshot network) {
+            return new Counts(
+                    network.routers.size(),
+                    network.routers.stream()
+                            .filter(router -> router.state().equals("online"))
+                            .count(),
+                    network.links.size(),
+                    network.links.size()
+                            - network.links.stream()
+                                    .takeWhile(link -> !link.up())
+                                    .count(),
+                    network.services.size(),
+                    network.health.services().total()
+                            - network.health.services().unhealthy(),
+                    network.identities.size(),
+                    network.identitiesOnline,
+                    network.people.size(),
+                    network.peopleOnline,
+                    network.circuitCount);
+        }
+    }
 
     /** @param selected name of the router whose links matter most; empty for none */
     static Overview of(Snapshot network, String selected) {
@@ -40,22 +64,7 @@ record Overview(Counts counts, List<Controller> controllers, List<Router> router
                 .collect(Collectors.toSet());
         boolean all = network.links.size() <= ALL_LINKS;
         return new Overview(
-                new Counts(
-                        network.routers.size(),
-                        network.routers.stream()
-                                .filter(router -> router.state().equals("online"))
-                                .count(),
-                        network.links.size(),
-                        network.links.size()
-                                - network.links.stream()
-                                        .takeWhile(link -> !link.up())
-                                        .count(),
-                        network.services.size(),
-                        network.health.services().total()
-                                - network.health.services().unhealthy(),
-                        network.identities.size(),
-                        network.identitiesOnline,
-                        network.circuitCount),
+                Counts.of(network),
                 network.controllers,
                 network.routers.stream()
                         .filter(router -> drawn.contains(router.name()))

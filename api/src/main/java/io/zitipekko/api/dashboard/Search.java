@@ -25,7 +25,7 @@ record Search(String text, int offset, int limit) {
     }
 
     private static int number(RequestContext request, String name, int least, int most) {
-        String text = request.parameter(name).orElse("");
+        String text = request.parameter(name).orElse(Integer.toString(least));
         if (!text.matches("\\d{1,10}") || Long.parseLong(text) < least || Long.parseLong(text) > most) {
             throw ApiErrors.couldNotValidate(name, "expected " + least + " to " + most, text);
         }

@@ -11,14 +11,23 @@ import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.Devices;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.People;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.tls.stage.NegotiatedTls;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -107,11 +117,19 @@ final class Snapshot {
     final List<Link> links;
     final List<Service> services;
     final List<Identity> identities;
+    final List<Owner> people;
+    /** The people, and the identities that are no devices. */
+    final List<Owner> owners;
+
     final List<Problem> problems = new ArrayList<>();
     final Map<String, String> serviceProblems;
     final Map<ServiceId, List<CircuitStatus>> circuits;
     final int circuitCount;
     final long identitiesOnline;
+    final long peopleOnline;
+
+    private final FabricDirectory fabric;
+    private final Map<ServiceId, ServiceAddresses> addresses = new ConcurrentHashMap<>();
 
     /**
      * @param health with all problems
@@ -125,6 +143,7 @@ final class Snapshot {
             Traffic traffic,
             Duration unmeasured) {
         this.view = view;
+        this.fabric = fabric;
         this.health = health;
         Map<String, String> controllerProblems = note("controller", health.controllers());
         Map<String, String> routerProblems = note("router", health.routers());
@@ -141,8 +160,12 @@ final class Snapshot {
                 .toList();
         services = sorted(view.all(Services.TYPE), Service::name);
         identities = sorted(view.all(Identities.TYPE), Identity::name);
-        identitiesOnline =
-                identities.stream().filter(identity -> online(fabric, identity)).count();
+        identitiesOnline = identities.stream().filter(this::isOnline).count();
+        owners = sorted(owners(view, identities), Owner::name);
+        people = owners.stream().filter(owner -> owner.person() != null).toList();
+        peopleOnline = people.stream()
+                .filter(person -> person.identities().stream().anyMatch(this::isOnline))
+                .count();
 
         List<CircuitStatus> open = fabric.circuits();
         circuitCount = open.size();
@@ -191,8 +214,68 @@ final class Snapshot {
                 .toList();
     }
 
+    private static List<Owner> owners(ModelView view, List<Identity> identities) {
+        List<Owner> owners = new ArrayList<>();
+        Map<PersonId, List<Identity>> devices = new HashMap<>();
+        for (Identity identity : identities) {
+            view.get(Devices.TYPE, identity.id())
+                    .ifPresentOrElse(
+                            device -> devices.computeIfAbsent(device.personId(), first -> new ArrayList<>(2))
+                                    .add(identity),
+                            () -> owners.add(Owner.of(identity)));
+        }
+        view.all(People.TYPE)
+                .forEach(person ->
+                        owners.add(new Owner(person.name(), person, devices.getOrDefault(person.id(), List.of()))));
+        return owners;
+    }
+
+    Service service(String name) {
+        return view.find(Services.TYPE, Services.BY_NAME, name).orElseThrow(() -> unknown("service", name));
+    }
+
+    Identity identity(String name) {
+        return view.find(Identities.TYPE, Identities.BY_NAME, name).orElseThrow(() -> unknown("identity", name));
+    }
+
+    Owner person(String name) {
+        return people.stream()
+                .filter(person -> person.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> unknown("person", name));
+    }
+
+    private static RuntimeException unknown(String kind, String name) {
+        return ApiErrors.notFound("no " + kind + " has the name '" + PlainText.of(name) + "'");
+    }
+
+    /** Read when they are first needed, because only a search needs those of all services. */
+    ServiceAddresses addresses(Service service) {
+        return addresses.computeIfAbsent(service.id(), first -> ServiceAddresses.of(view, service));
+    }
+
+    String state(Owner owner, Instant now) {
+        Person person = owner.person();
+        if (person != null && person.blocked()) {
+            return person.revokedAt() != null ? "revoked" : "deactivated";
+        }
+        List<Identity> all = owner.identities();
+        if (!all.isEmpty() && all.stream().allMatch(identity -> identity.disabled(now))) {
+            return "disabled";
+        }
+        return all.stream().anyMatch(this::isOnline) ? "online" : "offline";
+    }
+
+    String identityName(String id) {
+        return EntityId.isPossible(id)
+                ? view.get(Identities.TYPE, new IdentityId(id))
+                        .map(Identity::name)
+                        .orElse(id)
+                : id;
+    }
+
     /** A router's tunneler is online with its router. */
-    static boolean online(FabricDirectory fabric, Identity identity) {
+    boolean isOnline(Identity identity) {
         return identity.type().equals(Identities.TYPE_ROUTER)
                 ? fabric.router(new RouterId(identity.id().value())).isPresent()
                 : fabric.isConnected(identity.id());

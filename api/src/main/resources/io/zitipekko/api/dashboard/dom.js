@@ -3,6 +3,17 @@
 /** @typedef {Node | string} Child */
 
 /**
+ * Shows invisible characters by their number, because some of them reverse the text that follows. Line breaks stay, and so do
+ * the joiners that Persian and emoji need.
+ * @type {(text: string) => string}
+ */
+export const plain = (text) => text.replace(/(?!\r?\n|\t|\u200c|\u200d)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu,
+  (found) => `[U+${found.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}]`);
+
+/** @type {(child: Child) => Child} */
+const visible = (child) => (typeof child === 'string' ? plain(child) : child);
+
+/**
  * @template {keyof HTMLElementTagNameMap} K
  * @param {K} tag
  * @param {Record<string, string>} attributes
@@ -10,8 +21,8 @@
  */
 export function el(tag, attributes = {}, ...children) {
   const element = document.createElement(tag);
-  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, value));
-  element.append(...children);
+  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, name === 'title' ? plain(value) : value));
+  element.append(...children.map(visible));
   return element;
 }
 
@@ -47,7 +58,7 @@ export const protection = (text) => el('span', { class: 'words' }, state(/MLKEM|
  */
 export function update(parent, ...children) {
   const next = /** @type {HTMLElement} */ (parent.cloneNode());
-  next.append(...children);
+  next.append(...children.map(visible));
   if (!next.isEqualNode(parent)) {
     const focused = [...parent.querySelectorAll('a')].find((each) => each === document.activeElement);
     parent.replaceChildren(...next.childNodes);
@@ -61,22 +72,38 @@ export const count = (value) => value.toLocaleString('en');
 /** @type {(millis: number | null) => string} */
 export const latency = (millis) => (millis === null ? '–' : `${millis.toFixed(millis < 10 ? 1 : 0)} ms`);
 
-/** @param {number | null} bytesPerSecond */
-export function traffic(bytesPerSecond) {
-  if (bytesPerSecond === null) return '–';
-  const power = Math.min(3, Math.floor(Math.log10(Math.max(1, bytesPerSecond)) / 3));
-  const value = bytesPerSecond / 1000 ** power;
-  return `${value.toFixed(power > 0 && value < 10 ? 1 : 0)} ${['B', 'kB', 'MB', 'GB'][power]}/s`;
+/** @param {number} total */
+export function bytes(total) {
+  const power = Math.min(4, Math.floor(Math.log10(Math.max(1, total)) / 3));
+  const value = total / 1000 ** power;
+  return `${value.toFixed(power > 0 && value < 10 ? 1 : 0)} ${['B', 'kB', 'MB', 'GB', 'TB'][power]}`;
+}
+
+/** @type {(bytesPerSecond: number | null) => string} */
+export const traffic = (bytesPerSecond) => (bytesPerSecond === null ? '–' : `${bytes(bytesPerSecond)}/s`);
+
+/**
+ * In its two largest units, such as "2 h 30 min".
+ * @param {number} seconds
+ */
+export function duration(seconds) {
+  const parts = Object.entries({ d: seconds / 86_400, h: seconds / 3600 % 24, min: seconds / 60 % 60, s: seconds % 60 });
+  const first = parts.findIndex(([, value]) => value >= 1);
+  return first < 0 ? '< 1 s' : parts.slice(first, first + 2).filter(([, value]) => value >= 1).map(([unit, value]) => `${Math.floor(value)} ${unit}`).join(' ');
 }
 
 /**
  * The local time, with the date unless it is today.
  * @param {string} iso
+ * @param {boolean} [seconds]
  */
-export function time(iso) {
-  const at = new Date(iso);
-  const today = at.toDateString() === new Date().toDateString();
-  return el('time', { datetime: iso, title: iso }, today ? at.toLocaleTimeString() : at.toLocaleString());
+export function time(iso, seconds) {
+  const [at, now] = [new Date(iso), new Date()];
+  return el('time', { datetime: iso, title: iso }, at.toLocaleString(undefined, {
+    ...(at.getFullYear() !== now.getFullYear() && { year: 'numeric' }),
+    ...(at.toDateString() !== now.toDateString() && { month: 'short', day: 'numeric' }),
+    hour: 'numeric', minute: '2-digit', ...(seconds && { second: '2-digit' }),
+  }));
 }
 
 /**

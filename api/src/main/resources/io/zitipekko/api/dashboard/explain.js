@@ -23,7 +23,7 @@ export const question = (identity = '', service = '') => {
   const who = el('input', { required: '', value: identity, autocapitalize: 'none' });
   const what = el('input', { value: service, autocapitalize: 'none', placeholder: 'Empty to check only the login' });
   const element = el('form', { class: 'card bar question' },
-    el('label', {}, 'Identity', who), el('label', {}, 'Service', what), el('button', { type: 'submit' }, 'Explain'));
+    el('label', {}, 'Identity, person:NAME or group:NAME', who), el('label', {}, 'Service', what), el('button', { type: 'submit' }, 'Explain'));
   element.addEventListener('submit', (event) => {
     event.preventDefault();
     location.hash = address('explain', { identity: who.value, service: what.value });

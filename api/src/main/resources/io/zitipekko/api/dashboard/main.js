@@ -1,6 +1,7 @@
 // Shows the page that the address names, polls for it, and ends the session.
 import { describe, end, forget, hasStatus, session } from './api.js';
-import { address, el, update } from './dom.js';
+import { named } from './cells.js';
+import { address, el, plain, update } from './dom.js';
 import { logIn } from './login.js';
 import { page } from './pages.js';
 
@@ -16,12 +17,21 @@ let timer = 0;
 let polls = 0;
 let lastInput = Date.now();
 
+/**
+ * @param {string} problem empty if there is none
+ * @param {boolean} [missing] whether the page's entity does not exist
+ */
+function report(problem, missing = false) {
+  update(notice, ...(problem ? [problem] : []));
+  main.classList.toggle('missing', missing);
+}
+
 function clear() {
   polls++;
   clearTimeout(timer);
   parts.forEach((part) => part.close?.());
   parts = [];
-  update(notice);
+  report('');
 }
 
 /** @param {string} message */
@@ -38,7 +48,7 @@ function logOut(message) {
   const token = session()?.token ?? '';
   askAgain(message);
   end(token).catch((error) => {
-    if (!hasStatus(error, 401)) update(notice, `The session stays valid until it expires. ${describe(error)}`);
+    if (!hasStatus(error, 401)) report(`The session stays valid until it expires. ${describe(error)}`);
   });
 }
 
@@ -55,11 +65,12 @@ async function poll() {
   clearTimeout(timer);
   try {
     if (!document.hidden) await Promise.all(parts.map((part) => part.refresh?.()));
-    if (mine === polls) update(notice);
+    if (mine === polls) report('');
   } catch (error) {
     if (mine !== polls) return;
     if (hasStatus(error, 401)) askAgain('Your session has ended. Log in again.');
-    else update(notice, `This page is not up to date. ${describe(error)}`);
+    else if (hasStatus(error, 404)) report(describe(error), true);
+    else report(`This page is not up to date. ${describe(error)}`);
   }
   if (mine === polls) timer = setTimeout(poll, POLL_MILLIS);
 }
@@ -70,10 +81,10 @@ function show() {
   clear();
   const [name, query] = location.hash.slice(2).split(/\?(.*)/s);
   const next = page(name, new URLSearchParams(query));
-  const heading = el('h1', { tabindex: '-1' }, next.title);
+  const heading = el('h1', { tabindex: '-1' }, ...(next.kind ? [el('small', {}, next.kind)] : []), named(next.title));
   parts = next.parts;
-  document.title = `${next.title} · ziti-pekko`;
-  user.textContent = current.name;
+  document.title = `${plain(next.title)} · ziti-pekko`;
+  update(user, current.name);
   nav.hidden = account.hidden = false;
   nav.querySelectorAll('a').forEach((tab) => (tab.ariaCurrent = tab.hash === address(next.tab) ? 'page' : null));
   main.replaceChildren(heading, ...parts.map((part) => part.element));

@@ -1,6 +1,6 @@
 // The map. Positions follow from the names alone, so nothing moves at a poll, and 500 routers need no simulation.
 import cytoscape from './cytoscape.esm.min.mjs';
-import { button, count, el, latency, link, state, traffic, update } from './dom.js';
+import { button, count, el, latency, link, plain, state, traffic, update } from './dom.js';
 import { refreshNow } from './table.js';
 
 /** @typedef {{name: string, address: string, leader: boolean, self: boolean, problem: string, tls: string}} Controller */
@@ -21,7 +21,7 @@ export const tone = (router) => {
 };
 
 /** @type {(name: string) => string} */
-const short = (name) => ([...name].length > 26 ? `${[...name].slice(0, 25).join('')}…` : name);
+const short = (name) => plain([...name].length > 26 ? `${[...name].slice(0, 25).join('')}…` : name);
 
 /**
  * From four routers on, links cross in their middle, so their labels stand before it.
@@ -145,11 +145,11 @@ function caption({ counts, routers, links }, chosen) {
       ? `Showing ${count(links.length)} of its links, broken and busy ones first. `
       : `Showing ${count(links.length)} of ${count(counts.links)} links: broken and busy ones. Select a router to see its own. `);
   }
-  return [...parts, 'As tables: ', link('routers', 'routers'), ', ', chosen ? link('its links', 'links', { router: chosen.name }) : link('links', 'links'), '.'];
+  return chosen ? [...parts, link('Its links as a table', 'links', { router: chosen.name })] : parts;
 }
 
 export function networkMap() {
-  const container = el('div', { 'class': 'map', 'role': 'img', 'aria-label': 'Map of the network. The pages Routers and Links have the same data.' });
+  const container = el('div', { 'class': 'map', 'role': 'img', 'aria-label': 'Map of the network. The tables below have the same data.' });
   const note = el('p');
   const dark = matchMedia('(prefers-color-scheme: dark)');
   /** @type {import('cytoscape').Core | undefined} */
@@ -204,7 +204,7 @@ export function networkMap() {
   const legend = el('span', { class: 'legend' }, state('controller', 'Controller'), state('good', 'Router'), state('warn', 'Unhealthy'), state('bad', 'Offline'));
   return {
     element: el('section', { class: 'card' },
-      el('div', { class: 'bar' }, el('h2', {}, 'Network'), button('−', () => zoom(1 / 1.6), 'Zoom out'), button('+', () => zoom(1.6), 'Zoom in'), button('Reset', reset)),
+      el('div', { class: 'bar' }, el('h2', {}, 'Map'), button('−', () => zoom(1 / 1.6), 'Zoom out'), button('+', () => zoom(1.6), 'Zoom in'), button('Reset', reset)),
       container,
       el('div', { class: 'bar foot' }, note, legend)),
     show,

@@ -1,4 +1,4 @@
-// A table that the controller searches and pages.
+// A table that the controller searches and pages, and the facts of one entity.
 import { data } from './api.js';
 import { button, count, el, update } from './dom.js';
 
@@ -21,6 +21,12 @@ const TYPING_MILLIS = 200;
 /** Asks for a poll now. */
 export const refreshNow = () => void dispatchEvent(new Event('refresh'));
 
+/** @type {<R>(columns: Column<R>[]) => HTMLElement} */
+export const head = (columns) => el('thead', {}, el('tr', {}, ...columns.map(([name, , align]) => el('th', { scope: 'col', class: align ?? '' }, name))));
+
+/** @type {<R>(columns: Column<R>[], rows: R[]) => HTMLElement[]} */
+export const body = (columns, rows) => rows.map((row) => el('tr', {}, ...columns.map(([, cell, align]) => el('td', { class: align ?? '' }, cell(row)))));
+
 /**
  * @template R
  * @param {object} options
@@ -28,8 +34,8 @@ export const refreshNow = () => void dispatchEvent(new Event('refresh'));
  * @param {string} options.source
  * @param {Record<string, string>} [options.parameters]
  * @param {Column<R>[]} options.columns
- * @param {string} options.empty the text of a table without rows
- * @param {string} [options.hint] what can be searched; without it there is no search
+ * @param {string} [options.empty] the text of a table without rows; without it, such a table is hidden
+ * @param {string} [options.hint] what can be searched, once there are several pages; without it there is no search
  * @param {number} [options.limit] rows of one page
  * @returns {Part}
  */
@@ -40,14 +46,15 @@ export function table({ title, source, parameters, columns, empty, hint, limit =
   let total = 0;
 
   const input = el('input', { 'type': 'search', 'maxlength': '200', 'placeholder': hint ?? '', 'aria-label': `Search: ${title}` });
-  const body = el('tbody');
-  const head = el('tr', {}, ...columns.map(([name, , align]) => el('th', { scope: 'col', class: align ?? '' }, name)));
-  const rows = el('div', { class: 'rows', hidden: '' }, el('table', { 'aria-label': title }, el('thead', {}, head), body));
+  const shown = el('tbody');
+  const rows = el('div', { class: 'rows', hidden: '' }, el('table', { 'aria-label': title }, head(columns), shown));
   const nothing = el('p', { class: 'empty' }, 'Loading…');
   const range = el('span', { role: 'status' });
   const previous = button('Previous', () => turn(-limit));
   const next = button('Next', () => turn(limit));
   const foot = el('div', { class: 'bar foot', hidden: '' }, range, previous, next);
+  const element = el('section', { class: 'card' }, el('div', { class: 'bar' }, el('h2', {}, title), input), rows, nothing, foot);
+  element.hidden = !empty;
 
   /** @type {(search: string, offset: number) => void} */
   function go(search, offset) {
@@ -64,7 +71,7 @@ export function table({ title, source, parameters, columns, empty, hint, limit =
 
   let typing = 0;
   input.value = wanted.search;
-  input.hidden = !hint;
+  input.hidden = true;
   input.addEventListener('input', () => {
     clearTimeout(typing);
     typing = setTimeout(() => go(input.value, 0), TYPING_MILLIS);
@@ -77,9 +84,11 @@ export function table({ title, source, parameters, columns, empty, hint, limit =
     if (asked !== wanted) return;
     wanted.offset = found.offset;
     total = found.total;
-    update(body, ...found.rows.map((row) => el('tr', {}, ...columns.map(([, cell, align]) => el('td', { class: align ?? '' }, cell(row))))));
+    update(shown, ...body(columns, found.rows));
     update(range, `${count(found.offset + 1)}–${count(found.offset + found.rows.length)} of ${count(total)}`);
-    update(nothing, asked.search ? 'Nothing matches.' : empty);
+    update(nothing, asked.search ? 'Nothing matches.' : empty ?? '');
+    if (hint && (total > limit || asked.search)) input.hidden = false;
+    element.hidden = !empty && total === 0 && !asked.search;
     rows.hidden = total === 0;
     nothing.hidden = total > 0;
     foot.hidden = total <= limit;
@@ -88,6 +97,25 @@ export function table({ title, source, parameters, columns, empty, hint, limit =
     next.ariaDisabled = `${found.offset + limit >= total}`;
   }
 
-  const element = el('section', { class: 'card' }, el('div', { class: 'bar' }, el('h2', {}, title), input), rows, nothing, foot);
   return { element, refresh, close: () => clearTimeout(typing) };
+}
+
+/**
+ * The values of one row, each below its heading. Empty ones are left out.
+ * @template R
+ * @param {string} source
+ * @param {Record<string, string>} parameters
+ * @param {Column<R>[]} columns
+ * @returns {Part}
+ */
+export function facts(source, parameters, columns) {
+  const element = el('dl', { class: 'card facts' });
+  async function refresh() {
+    const row = await data(source, parameters);
+    update(element, ...columns.flatMap(([name, cell]) => {
+      const value = cell(row);
+      return value ? [el('div', {}, el('dt', {}, name), el('dd', {}, value))] : [];
+    }));
+  }
+  return { element, refresh };
 }

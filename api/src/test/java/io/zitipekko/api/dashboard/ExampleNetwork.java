@@ -8,23 +8,41 @@ import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.Config;
+import io.zitipekko.actors.model.entity.ConfigType;
+import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.EdgeRouterBuilder;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.ServiceBuilder;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.id.ConfigId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.id.ServicePolicyId;
+import io.zitipekko.actors.model.type.ConfigTypes;
+import io.zitipekko.actors.model.type.Configs;
+import io.zitipekko.actors.model.type.Devices;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.People;
+import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.api.http.Json;
 import io.zitipekko.api.management.StubFabric;
 import io.zitipekko.transport.metrics.Metric;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A network without nodes, of any size. Ids equal names. */
+/** A network without nodes, of any size. Ids equal names, but those of people and identities end in {@code -id}. */
 final class ExampleNetwork {
     static final Duration UNMEASURED = Duration.ofSeconds(65);
     static final Entity.Meta META = Entity.Meta.created(Instant.EPOCH, Map.of());
@@ -34,9 +52,52 @@ final class ExampleNetwork {
     final Traffic traffic = new Traffic();
 
     <E extends Entity> void add(EntityType<E> type, E entity) {
-        model.propose(new Proposal(List.of(new Change.Put<>(type, entity, null)), Proposal.Author.CONTROLLER))
+        commit(List.of(new Change.Put<>(type, entity, null)));
+    }
+
+    private void commit(List<Change> changes) {
+        model.propose(new Proposal(changes, Proposal.Author.CONTROLLER))
                 .toCompletableFuture()
                 .join();
+    }
+
+    void identity(String name, String... roles) {
+        add(
+                Identities.TYPE,
+                Identities.unconfigured(
+                        new IdentityId(name + "-id"), META, name, Identities.TYPE_DEFAULT, Set.of(roles), null));
+    }
+
+    void person(String name, String group, String... devices) {
+        PersonId id = new PersonId(name + "-id");
+        add(People.TYPE, People.create(model.view(), id, name, Instant.EPOCH).withLocalGroups(Set.of(group)));
+        for (String device : devices) {
+            identity(name + "-" + device);
+            add(Devices.TYPE, new Device(new IdentityId(name + "-" + device + "-id"), META, id, null, null));
+        }
+    }
+
+    /** @param data JSON with single quotes */
+    ConfigId config(String name, String type, String data) {
+        ConfigType known =
+                model.view().find(ConfigTypes.TYPE, ConfigTypes.BY_NAME, type).orElseThrow();
+        byte[] json = data.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        add(Configs.TYPE, new Config(new ConfigId(name), META, name, known.id(), Json.read(json)));
+        return new ConfigId(name);
+    }
+
+    void dial(String name, Semantic semantic, String service, String... roles) {
+        add(
+                ServicePolicies.TYPE,
+                new ServicePolicy(
+                        new ServicePolicyId(name),
+                        META,
+                        name,
+                        PolicyType.DIAL,
+                        semantic,
+                        List.of(roles),
+                        List.of("@" + service),
+                        List.of()));
     }
 
     void router(String name) {
@@ -50,7 +111,7 @@ final class ExampleNetwork {
         fabric.connect(name);
     }
 
-    void service(String name, String role) {
+    void service(String name, String role, ConfigId... configs) {
         add(
                 Services.TYPE,
                 ServiceBuilder.builder()
@@ -59,6 +120,7 @@ final class ExampleNetwork {
                         .name(name)
                         .terminatorStrategy("smartrouting")
                         .roleAttributes(Set.of(role))
+                        .configs(List.of(configs))
                         .build());
     }
 

@@ -1,6 +1,7 @@
 package io.zitipekko.interop.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,8 +18,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.RestartSettings;
@@ -41,8 +44,10 @@ import org.junit.jupiter.api.Timeout;
 final class DashboardIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSWORD = "dashboard-secret";
-    private static final String HOSTILE = "<img src=x onerror=alert(1)> \"'&amp;?a=%20#";
+    private static final String HOSTILE = "<img src=x onerror=alert(1)> \"'&amp;?a=%20#" + Character.toString(0x202E);
+    private static final String SHOWN = HOSTILE.replace(Character.toString(0x202E), "[U+202E]");
     private static final String SERVICE = "db " + HOSTILE;
+    private static final String LONG = "W".repeat(1000);
 
     private Browser browser;
     private TemporaryFolder folder;
@@ -66,13 +71,20 @@ final class DashboardIT {
         }
         network.enrollIdentity("alice", "staff");
         network.enrollIdentity("db1", "hosts");
-        network.createService(SERVICE, true, "db");
+        api.patch("services", network.createService(SERVICE, true, "db"), configs());
+        api.call(
+                "POST",
+                "people/invite",
+                named("erin")
+                        .put("expiresAt", Instant.now().plusSeconds(3600).toString())
+                        .set("localGroups", JSON.valueToTree(List.of("<b>ops</b>"))));
         network.createService("unhosted", true);
         network.createPolicy("edge-router-policies", "staff", "", List.of("#staff"), List.of("#a"));
         network.createPolicy("edge-router-policies", "hosts", "", List.of("#hosts"), List.of("#b"));
         network.createPolicy("service-edge-router-policies", "all", "", List.of("#all"), List.of("#all"));
         network.createPolicy("service-policies", "dial", "Dial", List.of("#staff"), List.of("#all"));
         network.createPolicy("service-policies", "bind", "Bind", List.of("#hosts"), List.of("#db"));
+        network.createPolicy("service-policies", LONG, "Dial", List.of("#group:<b>ops</b>"), List.of("#db"));
         api.patch("identities", api.resolve("identities", "alice"), named("alice " + HOSTILE));
         api.patch("edge-routers", api.resolve("edge-routers", "router-b"), named("b " + HOSTILE));
         addUser("carol", true);
@@ -91,6 +103,21 @@ final class DashboardIT {
                         .via(alice.outgoingConnection(SERVICE)))
                 .run(system);
         alice.outgoingConnection("unhosted").runWith(Source.maybe(), Sink.ignore(), system);
+    }
+
+    private ObjectNode configs() throws IOException {
+        ObjectNode service = JSON.createObjectNode();
+        service.putArray("configs")
+                .add(config("ziti-tunneler-client.v1", "{\"hostname\":\"db.ziti\",\"port\":5432}"))
+                .add(config("host.v1", "{\"protocol\":\"tcp\",\"address\":\"10.0.0.5\",\"port\":5433}"));
+        return service;
+    }
+
+    private String config(String type, String data) throws IOException {
+        ObjectNode config = named(type).put("configTypeId", api.resolve("config-types", type));
+        return api.create("configs", config.set("data", JSON.readTree(data)))
+                .path("id")
+                .asText();
     }
 
     private ZitiContext connect(String identity) throws IOException {
@@ -141,7 +168,7 @@ final class DashboardIT {
     void theConsoleHasNoErrorOrViolation() {
         browser.run("sessionStorage.clear()");
         assertThat(browser.console())
-                .allMatch(line -> line.matches(".*(/authenticate|/dashboard/data/).* status of 40[01] .*"));
+                .allMatch(line -> line.matches(".*(/authenticate|/dashboard/data/).* status of 40[014] .*"));
     }
 
     private void logIn(String name, String password) {
@@ -161,50 +188,88 @@ final class DashboardIT {
     }
 
     private void awaitEnd(String token) {
-        LocalNetwork.awaitUntil("the session has ended", () -> status("/dashboard/data/overview", token) == 401);
+        LocalNetwork.awaitUntil("the session has ended", () -> status("/dashboard/data/counts", token) == 401);
+    }
+
+    /** Waits for the texts, however the page breaks them into lines. No name may have become markup, or widened the page. */
+    private String sees(String... texts) {
+        String page = await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> browser.run("return document.body.innerText")
+                                .asText()
+                                .replaceAll("\\s+", " "),
+                        shown -> Stream.of(texts).allMatch(shown::contains));
+        assertThat(page).doesNotContain(Character.toString(0x202E));
+        assertThat(browser.run(
+                                "const root = document.documentElement;"
+                                        + " return document.querySelectorAll('main img').length + root.scrollWidth - root.clientWidth")
+                        .asInt())
+                .isZero();
+        return page;
+    }
+
+    private void follow(String link) {
+        browser.press("[href" + link + "]", Browser.ENTER);
     }
 
     @Test
-    void showsTheNetworkWithItsNamesAsText() {
+    void leadsFromAServiceToItsPeopleWithAllNamesAsText() {
         logIn("admin", PASSWORD);
-        browser.awaitText("Routers online\n2\nof 2\nLinks up\n1\nof 1\nServices hosted\n1\nof 2");
-        browser.awaitText("Service unhosted\nNo host");
+        sees(
+                "Services hosted 1 of 2 People online 0 of 1 Routers online 2 of 2",
+                "unhosted Service No host",
+                "db " + SHOWN + " db.ziti:5432 Hosted 10.0.0.5:5433 db1 #staff group:<b>ops</b>");
+
+        follow("^='#/service?name=db'");
+        sees(
+                "Address db.ziti:5432 Target 10.0.0.5:5433",
+                "alice " + SHOWN + " Online #staff in policy dial",
+                "erin Offline group:<b>ops</b> in policy " + LONG,
+                "alice " + SHOWN + " router-a → b " + SHOWN + " db1 Verified");
+
+        follow("='#/person?name=erin'");
+        sees("Groups <b>ops</b> Last contact Never", "Token unused", "db " + SHOWN + " db.ziti:5432 group:<b>ops</b>");
+
+        follow("='#/identities'");
+        sees("db1 Online " + System.getProperty("os.name"));
+        follow("^='#/identity?name=alice'");
+        sees(
+                "Identity alice " + SHOWN,
+                "Version ziti-pekko-sdk",
+                "Last contact Now",
+                "unhosted – #staff in policy dial");
+
+        browser.run("location.hash = '#/person?name=<b>nobody'");
+        sees("no person has the name '<b>nobody'");
+    }
+
+    @Test
+    void showsTheMapWithRoutersAndLinks() {
+        logIn("admin", PASSWORD);
+        sees("Routers online");
+
+        follow("='#/network'");
+
+        sees("Serves this page", "1 × TLS 1.3 X25519", "kB/s", "b " + SHOWN);
+        LocalNetwork.awaitUntil("the map is drawn", () -> browser.run("return !!document.querySelector('.map')._cyreg")
+                .asBoolean());
         assertThat(
                         browser.run(
                                 "return document.querySelector('.map')._cyreg.cy.nodes('.router').map(node => node.data('router'))"))
                 .map(name -> name.asText())
                 .containsExactlyInAnyOrder("router-a", "b " + HOSTILE);
-
-        browser.press("nav [href='#/services']", Browser.ENTER);
-        browser.awaitText("db1");
-        browser.fill("[type=search]", "ONERROR");
-        LocalNetwork.awaitUntil(
-                "one row is left", () -> !browser.awaitText(SERVICE).contains("unhosted"));
-        browser.press("td a", Browser.ENTER);
-        browser.awaitText("alice " + HOSTILE + " router-a → b " + HOSTILE + " db1");
-        browser.awaitText("Verified");
-
-        browser.click("nav [href='#/identities']");
-        browser.awaitText("db1\nOnline\nEnrolled #hosts");
-        browser.click("nav [href='#/routers']");
-        browser.awaitText("serves this page");
-        browser.awaitText("1 × TLS 1.3 X25519");
-        browser.click("nav [href='#/links']");
-        assertThat(browser.awaitText("kB/s")).contains("b " + HOSTILE, "TLS 1.3 X25519");
-        assertThat(browser.run("return document.querySelectorAll('main img').length")
-                        .asInt())
-                .isZero();
     }
 
     @Test
     void aRefusalLeadsToItsExplanation() {
         logIn("admin", PASSWORD);
-        browser.awaitText("alice " + HOSTILE + " unhosted Explain");
+        sees("Routers online");
+        follow("='#/refusals'");
+        sees("alice " + SHOWN + " unhosted");
 
         browser.click("a[href^='#/explain'][href$='unhosted']");
 
-        assertThat(browser.awaitText("alice " + HOSTILE + " cannot dial unhosted"))
-                .contains("Failed\nBind policy", "ziti-pekko edge ");
+        sees("alice " + SHOWN + " cannot dial unhosted", "Failed Bind policy", "ziti-pekko edge ");
     }
 
     @Test
@@ -214,8 +279,8 @@ final class DashboardIT {
         logIn("dave", PASSWORD);
 
         assertThat(browser.awaitText("only for administrators")).doesNotContain("Overview");
-        assertThat(status("/dashboard/data/overview", "")).isEqualTo(401);
-        assertThat(status("/dashboard/data/overview", tokenOf("dave"))).isEqualTo(401);
+        assertThat(status("/dashboard/data/counts", "")).isEqualTo(401);
+        assertThat(status("/dashboard/data/counts", tokenOf("dave"))).isEqualTo(401);
     }
 
     private String tokenOf(String user) {

@@ -1,0 +1,152 @@
+package io.zitipekko.api.dashboard;
+
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.PostureCheck;
+import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.PostureChecks;
+import io.zitipekko.actors.model.type.Selection;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.api.dashboard.Search.Found;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Who may dial or host which service, and why. Only the rows of one page are built. */
+record AccessTables(Snapshot network, Instant now) {
+
+    /**
+     * A policy that gives the access.
+     *
+     * @param roles those of its roles that select somebody
+     * @param checks the posture checks that it requires
+     */
+    record Reason(String policy, Names roles, Names checks) {}
+
+    /**
+     * @param allowed how many of the {@code devices} have the access
+     * @param routed whether the router policies leave one of them a router for the service
+     * @param reasons the first few of {@code reasonCount}
+     */
+    record AccessRow(
+            Owner.Ref who,
+            String state,
+            String service,
+            Names addresses,
+            int allowed,
+            int devices,
+            boolean routed,
+            List<Reason> reasons,
+            int reasonCount) {}
+
+    Found<AccessRow> to(Service service, PolicyType type, Search search) {
+        Set<IdentityId> allowed = network.view.policies().identities(service.id(), type);
+        return search.in(
+                network.owners.stream()
+                        .filter(owner ->
+                                owner.identities().stream().anyMatch(identity -> allowed.contains(identity.id())))
+                        .toList(),
+                owner -> Stream.of(owner.name()),
+                owner -> row(owner, service, type));
+    }
+
+    Found<AccessRow> of(Owner owner, PolicyType type, Search search) {
+        List<Set<ServiceId>> allowed = owner.identities().stream()
+                .map(identity -> network.view.policies().services(identity.id(), type))
+                .toList();
+        return search.in(
+                network.services.stream()
+                        .filter(service -> allowed.stream().anyMatch(some -> some.contains(service.id())))
+                        .toList(),
+                service -> Stream.concat(Stream.of(service.name()), network.addresses(service).dialed().stream()),
+                service -> row(owner, service, type));
+    }
+
+    /** The roles of the service's policies of this type. */
+    Stream<String> roles(Service service, PolicyType type) {
+        ModelView view = network.view;
+        return view.policies().policiesOf(service.id()).stream()
+                .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
+                .filter(policy -> policy.type() == type)
+                .flatMap(policy -> written(policy.identityRoles(), policy.semantic()))
+                .sorted();
+    }
+
+    private AccessRow row(Owner owner, Service service, PolicyType type) {
+        ModelView view = network.view;
+        List<Identity> allowed = owner.identities().stream()
+                .filter(identity -> view.policies().allows(identity.id(), service.id(), type))
+                .toList();
+        List<ServicePolicy> policies = allowed.stream()
+                .flatMap(identity -> view.policies().grants(identity.id(), service.id(), type).stream())
+                .distinct()
+                .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
+                .toList();
+        return new AccessRow(
+                owner.ref(),
+                network.state(owner, now),
+                service.name(),
+                Names.of(network.addresses(service).dialed().stream(), Names.FEW),
+                allowed.size(),
+                owner.identities().size(),
+                allowed.stream().anyMatch(identity -> !view.policies()
+                        .routers(identity.id(), service.id())
+                        .isEmpty()),
+                policies.stream()
+                        .limit(Names.FEW)
+                        .map(policy -> reason(policy, allowed))
+                        .toList(),
+                policies.size());
+    }
+
+    private Reason reason(ServicePolicy policy, List<Identity> identities) {
+        return new Reason(
+                policy.name(),
+                Names.of(
+                        identities.stream()
+                                .flatMap(identity -> written(selecting(policy, identity), policy.semantic())),
+                        Names.FEW),
+                Names.of(
+                        network.view.policies().selectedPostureChecks(policy.id()).stream()
+                                .flatMap(id -> network.view.get(PostureChecks.TYPE, id).stream())
+                                .map(PostureCheck::name),
+                        Names.FEW));
+    }
+
+    private static List<String> selecting(ServicePolicy policy, Identity identity) {
+        List<String> attributes = policy.identityRoles().stream()
+                .filter(role -> role.startsWith("#"))
+                .toList();
+        List<String> own = attributes.stream()
+                .filter(role -> role.equals(RoleExpression.ALL)
+                        || identity.roleAttributes().contains(role.substring(1)))
+                .toList();
+        boolean enough = policy.semantic() == Semantic.ANY_OF || own.size() == attributes.size();
+        return Stream.concat(
+                        enough ? own.stream() : Stream.empty(),
+                        Stream.of("@" + identity.id().value()).filter(policy.identityRoles()::contains))
+                .toList();
+    }
+
+    /** With names instead of ids. The attributes of AllOf select only together, so they are one text. */
+    private Stream<String> written(List<String> roles, Semantic semantic) {
+        List<String> attributes = roles.stream()
+                .filter(role -> role.startsWith("#"))
+                .map(role -> Selection.written(network.view, role))
+                .toList();
+        return Stream.concat(
+                semantic == Semantic.ALL_OF && !attributes.isEmpty()
+                        ? Stream.of(String.join(" and ", attributes))
+                        : attributes.stream(),
+                roles.stream()
+                        .filter(role -> role.startsWith("@"))
+                        .map(role -> "@" + network.identityName(role.substring(1))));
+    }
+}

@@ -1,0 +1,49 @@
+package io.zitipekko.api.dashboard;
+
+import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
+import io.zitipekko.actors.controller.event.access.SdkEvent;
+import io.zitipekko.actors.controller.event.access.TokenSessionEvent;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.Identities;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** When each identity last logged in at this controller, or was connected to a router. Not stored. Thread-safe. */
+final class Contacts {
+    /** Nothing earlier is known. */
+    final Instant since;
+
+    private final Model model;
+    private final Map<IdentityId, Instant> latest = new ConcurrentHashMap<>();
+
+    Contacts(Model model, Instant since) {
+        this.model = model;
+        this.since = since;
+    }
+
+    void on(Event event) {
+        if (event instanceof SdkEvent sdk) {
+            note(sdk.identityId(), sdk.at());
+        } else if (event instanceof TokenSessionEvent tokens) {
+            note(tokens.identityId(), tokens.at());
+        } else if (event instanceof AuthenticationEvent login && login.success() && login.identityId() != null) {
+            note(login.identityId(), login.at());
+        }
+    }
+
+    private void note(IdentityId identity, Instant at) {
+        ModelView view = model.view();
+        if (latest.put(identity, at) == null && latest.size() > 2 * view.count(Identities.TYPE)) {
+            latest.keySet().removeIf(id -> view.get(Identities.TYPE, id).isEmpty());
+        }
+    }
+
+    Optional<Instant> of(IdentityId identity) {
+        return Optional.ofNullable(latest.get(identity));
+    }
+}

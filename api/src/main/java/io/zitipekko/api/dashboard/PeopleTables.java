@@ -1,0 +1,158 @@
+package io.zitipekko.api.dashboard;
+
+import io.zitipekko.actors.model.entity.Device;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.actors.model.type.Enrollments;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.LoginPeriods;
+import io.zitipekko.actors.model.type.ReservedAttributes;
+import io.zitipekko.actors.model.type.SsoProviders;
+import io.zitipekko.api.dashboard.Search.Found;
+import io.zitipekko.transport.refusal.PlainText;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** People and identities. Only the rows of one page are built. */
+record PeopleTables(Snapshot network, Contacts contacts, Instant now) {
+
+    /**
+     * @param at null if there was none since {@code since}
+     * @param since null if there cannot have been any
+     */
+    record Contact(boolean online, @Nullable Instant at, @Nullable Instant since) {}
+
+    /** @param provider empty for a local person */
+    record PersonRow(
+            String name,
+            String displayName,
+            String email,
+            String provider,
+            String state,
+            Names groups,
+            int devices,
+            long online,
+            Contact contact) {}
+
+    /**
+     * @param person empty unless it is a device
+     * @param system like {@code software}, as the identity reported it at a login
+     * @param loginEnds null unless its person logs in by SSO
+     */
+    record IdentityRow(
+            String name,
+            String person,
+            Names roles,
+            boolean admin,
+            String enrollment,
+            String state,
+            String system,
+            String software,
+            Contact contact,
+            @Nullable Instant loginEnds) {}
+
+    Found<PersonRow> people(Search search) {
+        return search.in(network.people, PeopleTables::texts, owner -> person(owner, Names.FEW));
+    }
+
+    Found<IdentityRow> identities(List<Identity> all, Search search) {
+        return search.in(
+                all,
+                identity -> Stream.concat(Stream.of(identity.name()), roles(identity)),
+                identity -> identity(identity, Names.FEW));
+    }
+
+    private static Stream<String> texts(Owner owner) {
+        Person person = Objects.requireNonNull(owner.person());
+        return Stream.concat(
+                Stream.of(person.name(), person.displayName(), person.email()).filter(Objects::nonNull),
+                person.groups().stream());
+    }
+
+    PersonRow person(Owner owner, int mostNames) {
+        Person person = Objects.requireNonNull(owner.person());
+        return new PersonRow(
+                person.name(),
+                Objects.toString(person.displayName(), ""),
+                Objects.toString(person.email(), ""),
+                SsoProviders.of(network.view, person).map(SsoProvider::name).orElse(""),
+                network.state(owner, now),
+                Names.of(person.groups().stream(), mostNames),
+                owner.identities().size(),
+                owner.identities().stream().filter(network::isOnline).count(),
+                contact(owner.identities()));
+    }
+
+    IdentityRow identity(Identity identity, int mostNames) {
+        Map<String, Object> sdk = identity.sdkInfo();
+        String application = reported(sdk, "appId", "appVersion");
+        return new IdentityRow(
+                identity.name(),
+                Devices.owner(network.view, identity.id()).map(Person::name).orElse(""),
+                Names.of(roles(identity), mostNames),
+                identity.admin(),
+                enrollment(identity),
+                network.state(Owner.of(identity), now),
+                reported(identity.envInfo(), "os", "osRelease", "arch"),
+                application.isEmpty() ? reported(sdk, "type", "version") : application,
+                contact(List.of(identity)),
+                LoginPeriods.end(network.view, identity.id()).orElse(null));
+    }
+
+    /** Without the attributes that a device has from its person. */
+    private Stream<String> roles(Identity identity) {
+        return Names.roles(identity.roleAttributes())
+                .filter(role -> network.people.isEmpty() || !ReservedAttributes.isReserved(role.substring(1)));
+    }
+
+    private static String reported(Map<String, Object> info, String... keys) {
+        return PlainText.of(Stream.of(keys)
+                .map(key -> Objects.toString(info.get(key), ""))
+                .filter(value -> !value.isBlank())
+                .collect(Collectors.joining(" ")));
+    }
+
+    private Contact contact(List<Identity> identities) {
+        // An SSO login from before the start need not be the last contact.
+        Stream<Instant> logins = identities.stream()
+                .flatMap(identity -> network.view.get(Devices.TYPE, identity.id()).map(Device::lastLogin).stream())
+                .filter(contacts.since::isBefore);
+        return new Contact(
+                identities.stream().anyMatch(network::isOnline),
+                Stream.concat(logins, identities.stream().flatMap(identity -> contacts.of(identity.id()).stream()))
+                        .max(Comparator.naturalOrder())
+                        .orElse(null),
+                identities.stream().allMatch(identity -> enrollment(identity).startsWith("token "))
+                        ? null
+                        : contacts.since);
+    }
+
+    private String enrollment(Identity identity) {
+        if (identity.type().equals(Identities.TYPE_ROUTER)) {
+            return "router";
+        }
+        if (network.view.count(
+                        Authenticators.TYPE,
+                        Authenticators.BY_IDENTITY,
+                        identity.id().value())
+                > 0) {
+            return "enrolled";
+        }
+        boolean external = identity.externalId() != null
+                || LoginPeriods.provider(network.view, identity.id()).isPresent();
+        return network.view.findAll(Enrollments.TYPE, Enrollments.BY_IDENTITY, identity.id()).stream()
+                .map(enrollment -> enrollment.expiresAt().isAfter(now))
+                .reduce(Boolean::logicalOr)
+                .map(valid -> valid ? "token unused" : "token expired")
+                .orElse(external ? "external" : "not enrolled");
+    }
+}

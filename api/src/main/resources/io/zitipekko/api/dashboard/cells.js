@@ -1,0 +1,47 @@
+// The cells that several tables share.
+import { address, count, el, label, muted, state, time } from './dom.js';
+
+/** @typedef {import('./dom.js').Child} Child */
+/** @typedef {{first: string[], total: number}} Names */
+/** @typedef {{online: boolean, at: string | null, since: string | null}} Contact */
+
+/**
+ * A name, cut after two lines. It cannot change the direction of the text around it.
+ * @type {(text: string, kind?: string) => HTMLElement}
+ */
+export const named = (text, kind = '') => el('bdi', { class: `name ${kind}`, ...(text.length > 30 && { title: text }) }, text);
+
+/** @type {(page: 'service' | 'person' | 'identity', name: string) => HTMLElement} */
+export const to = (page, name) => el('a', { href: address(page, { name }) }, named(name));
+
+/** @type {(name: string) => HTMLElement} */
+export const toRouter = (name) => el('a', { href: address('links', { router: name }) }, named(name));
+
+/** @type {(names: Names, show: (name: string) => Child) => HTMLElement} */
+const some = ({ first, total }, show) => el('span', { class: 'some' },
+  ...first.map(show), ...(total === 0 ? [muted('–')] : total > first.length ? [muted(`+${count(total - first.length)}`)] : []));
+
+/** @type {(names: Names) => HTMLElement} */
+export const tags = (names) => some(names, (name) => named(name, 'tag'));
+
+/** @type {(names: Names) => HTMLElement} */
+export const addresses = (names) => some(names, (name) => named(name, 'address'));
+
+/**
+ * A cell with further, smaller lines. Empty ones are left out.
+ * @type {(first: Child, ...notes: Child[]) => HTMLElement}
+ */
+export const lines = (first, ...notes) => el('div', {}, first, ...notes.filter(Boolean).map((note) => el('div', { class: 'note' }, note)));
+
+/** @type {(problem: string, healthy: string) => HTMLElement} */
+export const health = (problem, healthy) => (problem ? state('bad', label(problem)) : state('good', healthy));
+
+/** @type {(text: string) => HTMLElement} */
+export const presence = (text) => state(text === 'online' ? 'good' : text === 'offline' ? 'idle' : 'warn', label(text));
+
+/** @param {Contact} last */
+export function contact({ online, at, since }) {
+  if (online) return 'Now';
+  if (at) return time(at);
+  return since ? el('span', { class: 'muted', title: 'The controller started then.' }, 'Not since ', time(since)) : muted('Never');
+}

@@ -1,0 +1,112 @@
+package io.zitipekko.api.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.zitipekko.actors.controller.event.access.SdkEvent;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.api.dashboard.AccessTables.AccessRow;
+import io.zitipekko.api.dashboard.PeopleTables.Contact;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ServicesAndPeopleTest {
+    private static final Search ALL = new Search("", 0, 25);
+    private static final Instant NOW = Instant.EPOCH.plusSeconds(60);
+
+    private final ExampleNetwork network = new ExampleNetwork();
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            intercept.v1 | {'protocols':['tcp'],'addresses':['db.ziti'],'portRanges':[{'low':5432,'high':5432}]} | db.ziti:5432 |
+            intercept.v1 | {'protocols':['udp'],'addresses':['a.b','fd00::1'],'portRanges':[{'low':1,'high':2},{'low':53,'high':53}]} | udp:a.b:1-2,53 udp:[fd00::1]:1-2,53 |
+            intercept.v1 | {'protocols':['udp','tcp'],'addresses':['10.0.0.0/24'],'portRanges':[{'low':1,'high':65535}]} | 10.0.0.0/24 |
+            ziti-tunneler-client.v1 | {'hostname':'old.ziti','port':22} | old.ziti:22 |
+            host.v1 | {'protocol':'tcp','address':'127.0.0.1','port':5432} | | 127.0.0.1:5432
+            host.v1 | {'protocol':'tcp','forwardAddress':true,'allowedAddresses':['*.lan'],'forwardPort':true,'allowedPortRanges':[{'low':80,'high':81}]} | | *.lan:80-81
+            host.v2 | {'terminators':[{'protocol':'tcp','address':'a','port':1},{'protocol':'udp','address':'b','port':2}]} | | a:1 udp:b:2
+            ziti-tunneler-server.v1 | {'hostname':'nas','port':445} | | nas:445
+            """)
+    void addressesAreWrittenAsForExpose(String type, String config, String dialed, String targets) {
+        network.service("db", "any", network.config("config", type, config));
+        Snapshot snapshot = network.snapshot();
+
+        assertThat(snapshot.addresses(snapshot.service("db")))
+                .isEqualTo(new ServiceAddresses(words(dialed), words(targets)));
+        assertThat(new Tables(
+                                snapshot,
+                                network.fabric,
+                                new Search(dialed == null ? ":" : words(dialed).get(0), 0, 1),
+                                NOW)
+                        .services()
+                        .total())
+                .isOne();
+    }
+
+    private static List<String> words(String text) {
+        return text == null ? List.of() : List.of(text.split(" "));
+    }
+
+    @Test
+    void aPersonIsOneRowWithOnlyTheRolesThatSelectThem() {
+        network.service("db", "any");
+        network.person("alice", "staff", "laptop", "phone");
+        network.person("bob", "sales", "laptop", "phone");
+        network.person("carol", "sales", "laptop");
+        network.identity("ci", "jobs");
+        network.identity("backup", "jobs", "night");
+        network.dial("a", Semantic.ANY_OF, "db", "#group:staff", "#person:alice-id", "#other", "@bob-phone-id");
+        network.dial("b", Semantic.ALL_OF, "db", "#jobs", "#night", "@ci-id");
+        Snapshot snapshot = network.snapshot();
+        AccessTables access = new AccessTables(snapshot, NOW);
+
+        assertThat(access.to(snapshot.service("db"), PolicyType.DIAL, ALL).rows())
+                .extracting(AccessRow::who, AccessRow::allowed, AccessRow::devices, ServicesAndPeopleTest::why)
+                .containsExactly(
+                        tuple(new Owner.Ref("person", "alice"), 2, 2, "a [group:staff, person:alice]"),
+                        tuple(new Owner.Ref("identity", "backup"), 1, 1, "b [#jobs and #night]"),
+                        tuple(new Owner.Ref("person", "bob"), 1, 2, "a [@bob-phone]"),
+                        tuple(new Owner.Ref("identity", "ci"), 1, 1, "b [@ci]"));
+        assertThat(access.of(snapshot.person("bob"), PolicyType.DIAL, ALL).rows())
+                .extracting(AccessRow::service, AccessRow::routed)
+                .containsExactly(tuple("db", false));
+        assertThat(access.of(snapshot.person("carol"), PolicyType.DIAL, ALL).rows())
+                .isEmpty();
+        assertThat(access.to(snapshot.service("db"), PolicyType.BIND, ALL).rows())
+                .isEmpty();
+    }
+
+    private static String why(AccessRow row) {
+        assertThat(row.reasons()).hasSize(1);
+        return row.reasons().get(0).policy() + " "
+                + row.reasons().get(0).roles().first();
+    }
+
+    @Test
+    void theLastContactOfAPersonIsTheLatestOfTheirDevicesSinceTheStart() {
+        network.person("alice", "staff", "laptop", "phone");
+        network.person("bob", "sales", "laptop");
+        Contacts contacts = new Contacts(network.model, Instant.EPOCH);
+        contacts.on(new SdkEvent(NOW.minusSeconds(9), "sdk-offline", new IdentityId("alice-laptop-id")));
+        contacts.on(new SdkEvent(NOW.minusSeconds(5), "sdk-offline", new IdentityId("alice-phone-id")));
+        PeopleTables tables = new PeopleTables(network.snapshot(), contacts, NOW);
+
+        assertThat(tables.people(ALL).rows())
+                .extracting(PeopleTables.PersonRow::contact)
+                .containsExactly(
+                        new Contact(false, NOW.minusSeconds(5), Instant.EPOCH),
+                        new Contact(false, null, Instant.EPOCH));
+        assertThat(tables.people(new Search("SALES", 0, 5)).rows())
+                .extracting(PeopleTables.PersonRow::name)
+                .containsExactly("bob");
+    }
+}
