@@ -148,6 +148,7 @@ final class Snapshot {
         Map<String, String> controllerProblems = note("controller", health.controllers());
         Map<String, String> routerProblems = note("router", health.routers());
         note("certificate", health.certificates());
+        note("webhook", health.webhooks());
         serviceProblems = note("service", health.services());
         controllers = sorted(cluster.members(), ClusterMember::id).stream()
                 .map(member -> new Controller(

@@ -1,6 +1,8 @@
 package io.zitipekko.api.metrics;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.zitipekko.actors.controller.ControllerContext;
@@ -13,6 +15,7 @@ import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
+import io.zitipekko.actors.controller.event.output.Webhook;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.RouterStatus;
@@ -33,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -249,6 +253,24 @@ public final class ControllerMetrics implements AutoCloseable {
         return Counter.builder("ziti.refusals")
                 .description("Refused requests by kind")
                 .tag("kind", door.name().toLowerCase(java.util.Locale.ROOT))
+                .register(meters.registry());
+    }
+
+    /** Adds the counts of a webhook. */
+    public void watch(Webhook webhook) {
+        count(webhook, "delivered", "Events that the receiver has accepted", Webhook.Status::delivered);
+        count(webhook, "failures", "Attempts that have failed", Webhook.Status::failures);
+        count(webhook, "dropped", "Events that will never be delivered", Webhook.Status::dropped);
+        Gauge.builder("ziti.webhook.queued", () -> webhook.status().queued())
+                .description("Events that wait for delivery")
+                .tag("name", webhook.name())
+                .register(meters.registry());
+    }
+
+    private void count(Webhook webhook, String name, String description, ToDoubleFunction<Webhook.Status> value) {
+        FunctionCounter.builder("ziti.webhook." + name, webhook, one -> value.applyAsDouble(one.status()))
+                .description(description)
+                .tag("name", webhook.name())
                 .register(meters.registry());
     }
 

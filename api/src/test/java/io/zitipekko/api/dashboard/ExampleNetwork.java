@@ -161,7 +161,7 @@ final class ExampleNetwork {
 
     Snapshot snapshot(Health.Problem... ofRouters) {
         Health.Section fine = new Health.Section(0, 0, List.of());
-        Health health = new Health(fine, new Health.Section(0, ofRouters.length, List.of(ofRouters)), fine, fine);
+        Health health = new Health(fine, new Health.Section(0, ofRouters.length, List.of(ofRouters)), fine, fine, fine);
         return new Snapshot(model.view(), fabric, ControllerCluster.alone("c"), health, traffic, UNMEASURED);
     }
 }

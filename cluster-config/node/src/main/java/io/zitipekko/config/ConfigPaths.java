@@ -25,8 +25,18 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /** Moves the keys, certificates and data that a config file names. Comments, layout and all other values stay. */
 public final class ConfigPaths {
-    private static final Set<String> KEYS =
-            Set.of("cert", "key", "server_cert", "server_key", "ca", "scrapeCert", "dataDir", "db", "endpointsFile");
+    private static final Set<String> KEYS = Set.of(
+            "cert",
+            "key",
+            "server_cert",
+            "server_key",
+            "ca",
+            "scrapeCert",
+            "dataDir",
+            "db",
+            "endpointsFile",
+            "urlFile",
+            "secretFile");
 
     private final Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     /** The last one first, so that a replacement does not move the others. */

@@ -186,6 +186,12 @@ final class ConfigurationReferenceTest {
             // This section hides edge.csr.
             configs.add(config(node));
             set(configs.get(1), "csr", Map.of("sans", Map.of()));
+        } else {
+            configs.add(config(node));
+            set(
+                    configs.get(1),
+                    "events.NAME.handler",
+                    Map.of("type", "webhook", "format", "slack", "url", "https://hooks.example"));
         }
         Set<String> paths = new TreeSet<>();
         for (Map<?, ?> config : configs) {

@@ -88,8 +88,19 @@ public final class EventsSection {
                 warnings.add(wanted.at("type") + ": events of type '" + subscription.type() + "' are not supported");
             }
         }
-        Section handler = entry.requiredSection("handler");
-        return target(handler).map(target -> new EventOutputSettings(name, subscriptions, target));
+        return target(handler(entry)).map(target -> new EventOutputSettings(name, subscriptions, target));
+    }
+
+    /** The message leaves out a wrong value, which may hold a webhook's secrets. */
+    private static Section handler(Section entry) {
+        if (!entry.has("handler")) {
+            throw entry.missing("handler");
+        }
+        try {
+            return entry.requiredSection("handler");
+        } catch (ConfigException quotesTheValue) {
+            throw new ConfigException(entry.at("handler") + " is a list or a string (expected: a section)");
+        }
     }
 
     /** Earlier releases did not read this key, so a wrong value stops no start. */
@@ -131,13 +142,20 @@ public final class EventsSection {
                 requireJson(handler);
                 return Optional.of(new EventOutputSettings.StandardOutput());
             }
+            case "webhook" -> {
+                EventOutputSettings.Target target = WebhookSection.read(handler);
+                if (target instanceof EventOutputSettings.Unusable unusable) {
+                    warnings.add(unusable.reason());
+                }
+                return Optional.of(target);
+            }
             case "amqp", "servicebus" -> {
                 handler.keys().forEach(handler::tolerate);
                 warnings.add(handler.at("type") + ": '" + type
-                        + "' is not supported, nothing is written (expected: file or stdout)");
+                        + "' is not supported, nothing is written (expected: file, stdout or webhook)");
                 return Optional.empty();
             }
-            default -> throw handler.wrong("type", type, "file or stdout");
+            default -> throw handler.wrong("type", type, "file, stdout or webhook");
         }
     }
 

@@ -53,7 +53,7 @@ public final class KeyFetchSection {
         };
     }
 
-    private static List<AddressRange> addresses(Section section, String key) {
+    static List<AddressRange> addresses(Section section, String key) {
         return section.texts(key).stream()
                 .map(text -> AddressRange.tryParse(IpLiteral.unpadded(text))
                         .orElseThrow(() ->

@@ -1,9 +1,11 @@
 package io.zitipekko.node.controller;
 
 import io.zitipekko.actors.controller.ControllerContext;
+import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.access.ConnectionRefusals;
 import io.zitipekko.actors.controller.event.output.EventOutput;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
+import io.zitipekko.actors.controller.event.output.Webhook;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.settings.PublicName;
@@ -156,7 +158,7 @@ public final class ControllerNode {
                             context.model().view().count(EdgeRouters.TYPE) > 0,
                             clock.instant()));
                 })
-                .thenCompose(done -> bind(file, controller, member))
+                .thenCompose(done -> bind(file, controller, member, webhooks(events)))
                 .handle((listeners, failure) -> {
                     if (failure == null) {
                         ControllerContext context = controller.running().context();
@@ -200,13 +202,15 @@ public final class ControllerNode {
 
     private static CompletionStage<Void> writing(
             ControllerConfig file, ControllerSystem controller, Clock clock, List<EventOutput> started) {
+        ControllerCluster cluster = controller.running().context().cluster();
         for (EventOutputSettings settings : file.events()) {
             try {
                 started.add(EventOutput.start(
                         settings,
                         file.settings().nodeId(),
                         controller.running().context().events(),
-                        clock));
+                        clock,
+                        () -> cluster.leader().map(cluster.self()::equals).orElse(true)));
             } catch (IOException e) {
                 return CompletableFuture.failedFuture(
                         new NodeException("events." + settings.name() + " cannot be written: " + Explanation.of(e), e));
@@ -214,6 +218,10 @@ public final class ControllerNode {
         }
         EntityCountPublisher.start(controller.system(), controller.running().context(), file.events());
         return CompletableFuture.completedFuture(null);
+    }
+
+    private static List<Webhook> webhooks(List<EventOutput> outputs) {
+        return outputs.stream().flatMap(output -> output.webhook().stream()).toList();
     }
 
     private static Optional<RunningMember> member(ControllerConfig file, ControllerSystem controller) {
@@ -227,7 +235,10 @@ public final class ControllerNode {
     }
 
     private static CompletionStage<ControllerListeners> bind(
-            ControllerConfig file, ControllerSystem controller, Optional<RunningMember> member) {
+            ControllerConfig file,
+            ControllerSystem controller,
+            Optional<RunningMember> member,
+            List<Webhook> webhooks) {
         List<TlsServerProtocol> control =
                 new ArrayList<>(List.of(controller.running().control()));
         member.ifPresent(calls -> control.add(calls.protocol()));
@@ -243,6 +254,8 @@ public final class ControllerNode {
                         certificates::look,
                         controller.system().dispatchers().lookup(DispatcherSelector.blocking()));
         Optional<ControllerMetrics> metrics = metrics(file, controller, certificates);
+        metrics.ifPresent(measured -> webhooks.forEach(measured::watch));
+        controller.running().diagnosis().watchWebhooks(webhooks);
         StoreSnapshots snapshots =
                 new StoreSnapshots(file.dataDir(), () -> context.model().view().index(), context.clock());
         Optional<PublicSite> site =

@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.event.fabric.TerminatorEvent;
+import io.zitipekko.actors.controller.event.output.Webhook;
 import io.zitipekko.actors.controller.fabric.Fabric;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.fabric.circuit.TrialDials;
@@ -99,6 +100,8 @@ public final class Diagnosis {
     /** A host that loses its right leaves no other trace, and the fix must name it. */
     private final Map<ServiceId, IdentityId> lastHosts = new ConcurrentHashMap<>();
 
+    private volatile List<Webhook> webhooks = List.of();
+
     public Diagnosis(
             ControllerSettings settings,
             Model model,
@@ -146,6 +149,10 @@ public final class Diagnosis {
         certificates.problemOfPublicName = problem;
     }
 
+    public void watchWebhooks(List<Webhook> all) {
+        webhooks = List.copyOf(all);
+    }
+
     /** @param limit limit on the problems that each section lists */
     public Health health(int limit) {
         ModelView view = model.view();
@@ -153,7 +160,8 @@ public final class Diagnosis {
                 Health.controllers(cluster, fabric.lease(), limit),
                 Health.routers(view, fabric, limit),
                 Health.services(view, fabric, dials, limit),
-                certificates.look(view, clock.instant(), limit));
+                certificates.look(view, clock.instant(), limit),
+                Health.webhooks(webhooks, limit));
     }
 
     /** Finds an entity as commands name it: {@code id:ID}, {@code name:NAME}, a name or an id. */

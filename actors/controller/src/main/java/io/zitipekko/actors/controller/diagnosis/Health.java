@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.diagnosis;
 
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.event.output.Webhook;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
@@ -24,7 +25,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What is unhealthy in a network, as one controller sees it. */
-public record Health(Section controllers, Section routers, Section services, Section certificates) {
+public record Health(Section controllers, Section routers, Section services, Section certificates, Section webhooks) {
 
     /**
      * @param unhealthy the number of all problems
@@ -59,7 +60,8 @@ public record Health(Section controllers, Section routers, Section services, Sec
             "is stale, so it refuses connections: no quorum has confirmed its state (maxStaleness)";
 
     public boolean healthy() {
-        return Stream.of(controllers, routers, services, certificates).allMatch(section -> section.unhealthy() == 0);
+        return Stream.of(controllers, routers, services, certificates, webhooks)
+                .allMatch(section -> section.unhealthy() == 0);
     }
 
     static Section controllers(ControllerCluster cluster, QuorumLease lease, int limit) {
@@ -82,6 +84,10 @@ public record Health(Section controllers, Section routers, Section services, Sec
         return member.behind().compareTo(LONGEST_LAG) > 0
                 ? "has lagged behind the leader for " + member.behind().toSeconds() + " s"
                 : "";
+    }
+
+    static Section webhooks(List<Webhook> own, int limit) {
+        return Section.of(own, Webhook::name, webhook -> webhook.status().problem(), limit);
     }
 
     /** Leaves out disabled routers, because somebody wants them to be off. */

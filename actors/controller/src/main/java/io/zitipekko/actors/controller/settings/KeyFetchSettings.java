@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.settings;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import io.zitipekko.actors.controller.outbound.AddressGuard;
 import io.zitipekko.transport.address.AddressRange;
 import java.time.Duration;
 import java.util.List;
@@ -42,5 +43,15 @@ public record KeyFetchSettings(
         if (maxRedirects < 0) {
             throw new IllegalArgumentException("JWKS fetch redirects: " + maxRedirects + " (expected: 0 or more)");
         }
+    }
+
+    public AddressGuard guard() {
+        return new AddressGuard(
+                "edge.externalJwtSigners.jwksFetch",
+                blockPrivateAddresses,
+                deniedIps,
+                allowedIps,
+                deniedHostnames,
+                allowedHostnames);
     }
 }

@@ -58,6 +58,9 @@ public final class StatusCommand implements Callable<Integer> {
         } else if (administrator) {
             List.of("controllers", "routers", "services", "certificates")
                     .forEach(kind -> print(kind, health.path(kind)));
+            if (health.path("webhooks").path("total").asInt() > 0) {
+                print("webhooks", health.path("webhooks"));
+            }
             printGaps(health.path("security"));
             System.out.println(
                     "Unchecked: clients, and servers that no recent dial through this controller has tried. '"

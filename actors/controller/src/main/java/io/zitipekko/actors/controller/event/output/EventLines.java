@@ -7,6 +7,9 @@ interface EventLines extends AutoCloseable {
     /** @param line without line end */
     void write(byte[] line) throws IOException;
 
+    /** Events were dropped before they reached these lines. */
+    default void missed(long count) {}
+
     @Override
     void close() throws IOException;
 }

@@ -3,8 +3,11 @@ package io.zitipekko.actors.controller.event.output;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.WaitingEvents;
+import io.zitipekko.actors.controller.outbound.GuardedHttp;
+import io.zitipekko.transport.dial.NameResolver;
 import io.zitipekko.transport.retry.LogOnce;
 import io.zitipekko.transport.text.Explanation;
+import io.zitipekko.transport.tls.SystemRoots;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -12,10 +15,14 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +36,11 @@ public final class EventOutput implements AutoCloseable {
     private static final int QUEUED = 16 * 1024;
     private static final Duration LONGEST_CLOSE = Duration.ofSeconds(5);
 
+    /** Every controller of a cluster publishes these. Each has a file of its own, but they share a webhook's receiver. */
+    private static final Set<String> SEEN_BY_ALL = Set.of("router", "link", "terminator", "sdk", "connect", "cluster");
+
     private final EventOutputSettings settings;
+    private final Predicate<Event> own;
     private final EventJson json;
     private final EventLines lines;
     private final InstantSource clock;
@@ -46,23 +57,48 @@ public final class EventOutput implements AutoCloseable {
      * Starts to receive and write events.
      *
      * @param nodeId id of this controller, the source of the events
+     * @param leads whether this controller leads, or knows no leader
      * @throws IOException when the file cannot be opened
      */
-    public static EventOutput start(EventOutputSettings settings, String nodeId, EventBus events, InstantSource clock)
+    public static EventOutput start(
+            EventOutputSettings settings, String nodeId, EventBus events, InstantSource clock, BooleanSupplier leads)
             throws IOException {
+        if (settings.target() instanceof EventOutputSettings.Unusable unusable) {
+            throw new IOException(unusable.reason());
+        }
+        if (settings.target() instanceof EventOutputSettings.Receiver receiver) {
+            GuardedHttp http =
+                    new GuardedHttp(receiver.guard(), NameResolver.SYSTEM, SystemRoots::trust, address -> {}, 1);
+            Webhook webhook = new Webhook(settings.name(), receiver, http, WebhookQueue.Limits.DEFAULT, clock);
+            return new EventOutput(
+                    settings,
+                    nodeId,
+                    events,
+                    clock,
+                    webhook,
+                    QUEUED,
+                    event -> !isSeenByAll(event) || leads.getAsBoolean());
+        }
         EventLines lines = settings.target() instanceof EventOutputSettings.LogFile file
                 ? new RotatingFile(file, clock)
                 : new StreamLines(new FileOutputStream(FileDescriptor.out));
-        return new EventOutput(settings, nodeId, events, clock, lines, QUEUED);
+        return new EventOutput(settings, nodeId, events, clock, lines, QUEUED, event -> true);
     }
 
+    private static boolean isSeenByAll(Event event) {
+        return SEEN_BY_ALL.contains(event.namespace()) && !event.eventType().startsWith("leadership.");
+    }
+
+    /** @param own false for the events that another controller reports */
     EventOutput(
             EventOutputSettings settings,
             String nodeId,
             EventBus events,
             InstantSource clock,
             EventLines lines,
-            int queued) {
+            int queued,
+            Predicate<Event> own) {
+        this.own = own;
         this.settings = settings;
         this.json = new EventJson(nodeId);
         this.lines = lines;
@@ -75,7 +111,7 @@ public final class EventOutput implements AutoCloseable {
     }
 
     private void offer(Event event) {
-        if (settings.subscriptions().stream().noneMatch(s -> s.wants(event))) {
+        if (settings.subscriptions().stream().noneMatch(s -> s.wants(event)) || !own.test(event)) {
             return;
         }
         if (!waiting.take(event)) {
@@ -84,6 +120,11 @@ public final class EventOutput implements AutoCloseable {
             waiting.give(event);
             dropped.incrementAndGet();
         }
+    }
+
+    /** Empty unless this output is one. */
+    public Optional<Webhook> webhook() {
+        return lines instanceof Webhook webhook ? Optional.of(webhook) : Optional.empty();
     }
 
     /** Number of dropped events that were not reported yet. */
@@ -134,6 +175,7 @@ public final class EventOutput implements AutoCloseable {
         try {
             lines.write(json.dropped(count, clock.instant()));
             dropped.addAndGet(-count);
+            lines.missed(count);
             failure.clear();
             LOG.warn("events.{}: dropped {} events because the output is too slow", settings.name(), count);
         } catch (IOException | RuntimeException e) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.login.TokenAnswer;
+import io.zitipekko.actors.controller.outbound.AddressGuard;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
@@ -63,7 +64,7 @@ public final class ExternalTokens {
 
     private final Model model;
     private final TrustedKeys controllers;
-    private final KeyFetchGuard guard;
+    private final AddressGuard guard;
     private final KeyDownload download;
     private final BoundedWork threads;
     private final SignerKeys keys;
@@ -89,7 +90,7 @@ public final class ExternalTokens {
             Model model, TrustedKeys controllers, KeyFetch fetch, BoundedWork threads, InstantSource clock) {
         this.model = model;
         this.controllers = controllers;
-        this.guard = new KeyFetchGuard(fetch.settings());
+        this.guard = fetch.settings().guard();
         this.download = new KeyDownload(fetch);
         this.threads = threads;
         this.people = new SsoLogins(model, clock);
@@ -105,7 +106,7 @@ public final class ExternalTokens {
         try {
             guard.checked(address);
             return Optional.empty();
-        } catch (KeyFetchGuard.RefusedAddressException e) {
+        } catch (AddressGuard.RefusedAddressException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }

@@ -69,7 +69,8 @@ class EventOutputTest {
                         "test", List.of(wanted), new EventOutputSettings.LogFile(file, maxBytes, backups)),
                 "ctrl1",
                 bus,
-                InstantSource.fixed(NOW));
+                InstantSource.fixed(NOW),
+                () -> true);
     }
 
     private static EventSubscription all(String type) {
@@ -356,7 +357,8 @@ class EventOutputTest {
         };
         EventOutputSettings settings =
                 new EventOutputSettings("test", List.of(all("sdk")), new EventOutputSettings.StandardOutput());
-        try (EventOutput output = new EventOutput(settings, "ctrl1", bus, InstantSource.fixed(NOW), slow, 4)) {
+        try (EventOutput output =
+                new EventOutput(settings, "ctrl1", bus, InstantSource.fixed(NOW), slow, 4, event -> true)) {
             for (int i = 0; i < 100; i++) {
                 bus.publish(new SdkEvent(NOW, "sdk-online", new IdentityId("i" + i)));
             }
@@ -398,7 +400,8 @@ class EventOutputTest {
         EventOutputSettings settings =
                 new EventOutputSettings("test", List.of(all("usage")), new EventOutputSettings.StandardOutput());
 
-        try (EventOutput output = new EventOutput(settings, "ctrl1", bus, InstantSource.fixed(NOW), slow, 100)) {
+        try (EventOutput output =
+                new EventOutput(settings, "ctrl1", bus, InstantSource.fixed(NOW), slow, 100, event -> true)) {
             for (int i = 0; i < 10; i++) {
                 bus.publish(usage);
             }
@@ -510,7 +513,13 @@ class EventOutputTest {
         EventOutputSettings settings =
                 new EventOutputSettings("test", List.of(all("sdk")), new EventOutputSettings.StandardOutput());
         try (EventOutput output = new EventOutput(
-                settings, "ctrl1", bus, InstantSource.fixed(NOW), new EventOutput.StreamLines(fullForAMoment), 100)) {
+                settings,
+                "ctrl1",
+                bus,
+                InstantSource.fixed(NOW),
+                new EventOutput.StreamLines(fullForAMoment),
+                100,
+                event -> true)) {
             for (int i = 0; i < 3; i++) {
                 bus.publish(new SdkEvent(NOW, "sdk-online", new IdentityId("i" + i)));
             }

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.login.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.actors.controller.outbound.AddressGuard;
 import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.transport.address.AddressRange;
 import java.util.List;
@@ -22,9 +23,9 @@ final class KeyFetchGuardTest {
 
     private static String refusalOf(KeyFetchSettings settings, String address) {
         try {
-            new KeyFetchGuard(settings).check(AddressRange.parse(address).address());
+            settings.guard().check(AddressRange.parse(address).address());
             return "";
-        } catch (KeyFetchGuard.RefusedAddressException e) {
+        } catch (AddressGuard.RefusedAddressException e) {
             return String.valueOf(e.getMessage());
         }
     }
@@ -92,11 +93,12 @@ final class KeyFetchGuardTest {
 
     @Test
     void deniedAddressesAndNamesAreRefusedAndOthersWhereSomeAreNamed() {
-        KeyFetchGuard guard = new KeyFetchGuard(LOOPBACK.with()
+        AddressGuard guard = LOOPBACK.with()
                 .deniedIps(List.of(AddressRange.parse("127.0.0.9")))
                 .deniedHostnames(List.of("bad.example.com"))
                 .allowedHostnames(List.of("*.example.com", "127.0.0.8", "127.0.0.9"))
-                .build());
+                .build()
+                .guard();
 
         assertThat(refusal(guard, "https://idp.example.com/keys")).isEmpty();
         assertThat(refusal(guard, "https://IDP.Example.com./keys")).isEmpty();
@@ -107,11 +109,11 @@ final class KeyFetchGuardTest {
         assertThat(refusal(guard, "ftp://idp.example.com/")).contains("not a valid URL");
     }
 
-    private static String refusal(KeyFetchGuard guard, String address) {
+    private static String refusal(AddressGuard guard, String address) {
         try {
             guard.checked(address);
             return "";
-        } catch (KeyFetchGuard.RefusedAddressException e) {
+        } catch (AddressGuard.RefusedAddressException e) {
             return String.valueOf(e.getMessage());
         }
     }

@@ -1,6 +1,5 @@
-package io.zitipekko.actors.controller.login.external;
+package io.zitipekko.actors.controller.outbound;
 
-import io.zitipekko.actors.controller.settings.KeyFetchSettings;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.address.IpLiteral;
 import java.io.IOException;
@@ -15,11 +14,21 @@ import okhttp3.HttpUrl;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from which addresses the controller may fetch the keys of signers. The host name is checked first, before its
- * IP addresses are known. An allowed host name is not enough: the IP address of each connection is checked as well,
- * right before the controller connects. Immutable.
+ * Decides to which addresses the controller may send a request. The host name is checked first, before its IP addresses
+ * are known. An allowed host name is not enough: the IP address of each connection is checked as well, right before the
+ * controller connects.
+ *
+ * @param section where the config file has these rules, for messages
+ * @param allowedIps exceptions from {@code blockPrivateAddresses}, and link-local addresses that are allowed
+ * @param allowedHostnames if this list is not empty, all other host names are refused
  */
-final class KeyFetchGuard {
+public record AddressGuard(
+        String section,
+        boolean blockPrivateAddresses,
+        List<AddressRange> deniedIps,
+        List<AddressRange> allowedIps,
+        List<String> deniedHostnames,
+        List<String> allowedHostnames) {
     /** Clouds give out the credentials of a machine at these addresses. Only an exception for them alone allows them. */
     private static final List<AddressRange> LINK_LOCAL = ranges("169.254.0.0/16", "fe80::/10");
 
@@ -56,14 +65,12 @@ final class KeyFetchGuard {
             new Embedding(AddressRange.parse("2002::/16"), 2));
 
     private static final int IPV4_BYTES = 4;
-    private static final String KEY = "edge.externalJwtSigners.jwksFetch.";
 
     private record Embedding(AddressRange range, int at) {}
 
-    private final KeyFetchSettings settings;
-
-    KeyFetchGuard(KeyFetchSettings settings) {
-        this.settings = settings;
+    /** Allows public addresses, and the listed ones. */
+    public static AddressGuard publicAnd(String section, List<AddressRange> allowedIps) {
+        return new AddressGuard(section, true, List.of(), allowedIps, List.of(), List.of());
     }
 
     private static List<AddressRange> ranges(String... texts) {
@@ -75,7 +82,7 @@ final class KeyFetchGuard {
      *
      * @throws RefusedAddressException with the reason why the address can never be used
      */
-    HttpUrl checked(String address) throws RefusedAddressException {
+    public HttpUrl checked(String address) throws RefusedAddressException {
         HttpUrl url = HttpUrl.parse(address.strip());
         if (url == null) {
             throw new RefusedAddressException(
@@ -86,13 +93,13 @@ final class KeyFetchGuard {
     }
 
     /** Checks the host name of an address, for example of a redirect. */
-    void check(HttpUrl url) throws RefusedAddressException {
+    public void check(HttpUrl url) throws RefusedAddressException {
         String host = plain(url.host());
-        if (matches(settings.deniedHostnames(), host)) {
-            throw new RefusedAddressException("host " + host + " is refused by " + KEY + "deniedHostnames");
+        if (matches(deniedHostnames, host)) {
+            throw new RefusedAddressException("host " + host + " is refused by " + section + ".deniedHostnames");
         }
-        if (!settings.allowedHostnames().isEmpty() && !matches(settings.allowedHostnames(), host)) {
-            throw new RefusedAddressException("host " + host + " is not in " + KEY + "allowedHostnames");
+        if (!allowedHostnames.isEmpty() && !matches(allowedHostnames, host)) {
+            throw new RefusedAddressException("host " + host + " is not in " + section + ".allowedHostnames");
         }
         InetAddress literal = literal(host);
         if (literal != null) {
@@ -101,7 +108,7 @@ final class KeyFetchGuard {
     }
 
     /** Checks an IP address. Called right before each connection. */
-    void check(InetAddress address) throws RefusedAddressException {
+    public void check(InetAddress address) throws RefusedAddressException {
         String text = address.getHostAddress();
         for (InetAddress one :
                 Stream.concat(Stream.of(address), embedded(address)).toList()) {
@@ -112,21 +119,21 @@ final class KeyFetchGuard {
             if (has(LINK_LOCAL, one) && !allowedByItself(one)) {
                 throw new RefusedAddressException("address " + text
                         + " is refused: it is link-local, where cloud providers serve credentials. To allow it,"
-                        + " add it to " + KEY + "allowedIPs");
+                        + " add it to " + section + ".allowedIPs");
             }
-            if (has(settings.deniedIps(), one)) {
-                throw new RefusedAddressException("address " + text + " is refused by " + KEY + "deniedIPs");
+            if (has(deniedIps, one)) {
+                throw new RefusedAddressException("address " + text + " is refused by " + section + ".deniedIPs");
             }
-            if (settings.blockPrivateAddresses() && has(PRIVATE, one) && !has(settings.allowedIps(), one)) {
-                throw new RefusedAddressException(
-                        "address " + text + " is refused: it is private. To allow it, add it to " + KEY + "allowedIPs");
+            if (blockPrivateAddresses && has(PRIVATE, one) && !has(allowedIps, one)) {
+                throw new RefusedAddressException("address " + text
+                        + " is refused: it is private. To allow it, add it to " + section + ".allowedIPs");
             }
         }
     }
 
     /** A range that also contains other addresses, such as {@code 0.0.0.0/0}, was not meant for link-local ones. */
     private boolean allowedByItself(InetAddress linkLocal) {
-        return settings.allowedIps().stream()
+        return allowedIps.stream()
                 .filter(allowed -> allowed.contains(linkLocal))
                 .anyMatch(allowed -> LINK_LOCAL.stream().anyMatch(range -> range.contains(allowed)));
     }
@@ -151,7 +158,7 @@ final class KeyFetchGuard {
 
     private static boolean matches(List<String> patterns, String host) {
         return patterns.stream()
-                .map(KeyFetchGuard::plain)
+                .map(AddressGuard::plain)
                 .anyMatch(pattern ->
                         pattern.startsWith("*.") ? host.endsWith(pattern.substring(1)) : host.equals(pattern));
     }
@@ -170,7 +177,7 @@ final class KeyFetchGuard {
      * The controller may not connect to this address. The message gives the reason and, if there is one, the setting
      * that allows it.
      */
-    static final class RefusedAddressException extends IOException {
+    public static final class RefusedAddressException extends IOException {
         private static final long serialVersionUID = 1L;
 
         RefusedAddressException(String message) {

@@ -1,0 +1,198 @@
+package io.zitipekko.actors.controller.event.output;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.actors.controller.outbound.GuardedHttp;
+import io.zitipekko.transport.retry.LogOnce;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Posts events to one receiver, on a thread of its own, so that a slow receiver delays nothing else. The queue is in
+ * memory: a restart loses it. Thread-safe.
+ */
+public final class Webhook implements EventLines {
+    private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final Duration LONGEST_CLOSE = Duration.ofSeconds(2);
+
+    /** How long {@code status} tells of a drop, and the least time between two log lines with the same reason. */
+    private static final Duration REMEMBERED = Duration.ofHours(1);
+
+    private static final String GONE = "is off until the controller restarts: the receiver responded with status 410";
+
+    /**
+     * @param failures attempts that have failed
+     * @param problem empty if it is healthy; otherwise a sentence without its subject
+     */
+    public record Status(long delivered, long failures, long dropped, int queued, String problem) {}
+
+    private final String name;
+    private final WebhookFormat format;
+    private final WebhookPost post;
+    private final Thread sender;
+    private final LogOnce logged;
+
+    // Guarded by this object.
+    private final WebhookQueue queue;
+    private long delivered;
+    private long failures;
+    private long dropped;
+    private @Nullable Duration lastDrop;
+    private String failure = "";
+    private boolean toldOfFailure;
+    private boolean gone;
+    private boolean closing;
+
+    Webhook(
+            String name,
+            EventOutputSettings.Receiver receiver,
+            GuardedHttp http,
+            WebhookQueue.Limits limits,
+            InstantSource clock) {
+        this.name = name;
+        this.format = receiver.format();
+        this.post = new WebhookPost(receiver, http, clock);
+        this.queue = new WebhookQueue(limits, now());
+        this.logged = LogOnce.every(REMEMBERED, clock);
+        this.sender = new Thread(this::send, "webhook-" + name);
+        sender.setDaemon(true);
+        sender.start();
+    }
+
+    private static Duration now() {
+        return Duration.ofNanos(System.nanoTime());
+    }
+
+    /** The name of its entry in the config file. */
+    public String name() {
+        return name;
+    }
+
+    public synchronized Status status() {
+        String problem = "";
+        if (gone) {
+            problem = GONE;
+        } else if (!failure.isEmpty()) {
+            problem = "is failing: " + failure + " (" + queue.size() + " events queued, " + dropped + " dropped)";
+        } else if (lastDrop != null && now().minus(lastDrop).compareTo(REMEMBERED) < 0) {
+            problem = "has dropped events within the last hour (" + dropped + " since the start)";
+        }
+        return new Status(delivered, failures, dropped, queue.size(), problem);
+    }
+
+    @Override
+    public void write(byte[] line) throws IOException {
+        offer(MAPPER.writeValueAsBytes(format.body(MAPPER.readTree(line))));
+    }
+
+    private synchronized void offer(byte[] body) {
+        if (gone) {
+            dropped++;
+        } else if (queue.offer(body, now())) {
+            notifyAll();
+        } else {
+            drop(1, "its queue is full");
+        }
+    }
+
+    @Override
+    public synchronized void missed(long count) {
+        dropped += count;
+        lastDrop = now();
+    }
+
+    private synchronized void drop(int count, String reason) {
+        if (count > 0) {
+            missed(count);
+            logged.log(LOG::warn, "webhook '" + name + "' drops events: " + reason);
+        }
+    }
+
+    private void send() {
+        try {
+            for (var next = awaitDue(); next.isPresent(); next = awaitDue()) {
+                attempted(next.get(), post.send(next.get().id, next.get().body));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Empty when this webhook closes, and nothing is due. */
+    private synchronized Optional<WebhookQueue.Message> awaitDue() throws InterruptedException {
+        while (true) {
+            long nanos = queue.untilDue(now()).map(Duration::toNanos).orElse(Long.MAX_VALUE);
+            if (nanos <= 0) {
+                return Optional.of(queue.first());
+            }
+            if (closing) {
+                return Optional.empty();
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, nanos);
+        }
+    }
+
+    private synchronized void attempted(WebhookQueue.Message message, WebhookPost.Outcome outcome) {
+        if (outcome instanceof WebhookPost.Refused refused) {
+            queue.refused(message, now());
+            failed(refused.problem());
+        } else if (outcome instanceof WebhookPost.Unavailable unavailable) {
+            queue.unavailable(unavailable.retryAfter(), now());
+            failed(unavailable.problem());
+        } else if (outcome instanceof WebhookPost.Gone) {
+            gone = true;
+            failures++;
+            dropped += queue.clear();
+            LOG.error("webhook '{}' {}", name, GONE);
+        } else {
+            queue.delivered(message);
+            delivered++;
+            failure = "";
+            if (toldOfFailure) {
+                toldOfFailure = false;
+                LOG.info("webhook '{}' delivers again", name);
+            }
+        }
+    }
+
+    private synchronized void failed(String problem) {
+        failures++;
+        failure = problem;
+        if (!closing && logged.isDue(problem)) {
+            toldOfFailure = true;
+            LOG.warn("webhook '{}' failed, retrying: {}", name, problem);
+        }
+        drop(queue.dropExpired(now()), "their retries have failed for a day");
+    }
+
+    /** Sends what is due, for a short time. Idempotent. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            if (closing) {
+                return;
+            }
+            closing = true;
+            notifyAll();
+        }
+        try {
+            sender.join(LONGEST_CLOSE.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        int lost;
+        synchronized (this) {
+            lost = queue.clear();
+        }
+        post.cancel();
+        if (lost > 0) {
+            LOG.warn("webhook '{}' stops with {} events undelivered", name, lost);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.zitipekko.actors.controller.event.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class SlackMessageTest {
+    private static ObjectNode request(String text) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("namespace", "accessRequest")
+                .put("event_type", "requested")
+                .put("request_id", "r7")
+                .put("person_name", text)
+                .put("service_name", "db")
+                .put("duration_seconds", 5400)
+                .put("reason", text);
+    }
+
+    private static List<String> texts(JsonNode message, String type) {
+        return message.path("blocks").findParents("text").stream()
+                .map(block -> block.path("text"))
+                .filter(text -> text.path("type").asText().equals(type))
+                .map(text -> text.path("text").asText())
+                .toList();
+    }
+
+    @Test
+    void aRequestSaysWhoWantsWhatAndHowToApproveIt() {
+        JsonNode message = WebhookFormat.SLACK.body(request("alice").put("reason", "incident 412"));
+
+        assertThat(texts(message, "plain_text"))
+                .containsExactly("Person: alice\nService: db\nFor: 1h30m\nReason: incident 412");
+        assertThat(texts(message, "mrkdwn"))
+                .containsExactly("*Access requested*", "Run `ziti-pekko approve r7` or `ziti-pekko deny r7`");
+    }
+
+    @Test
+    void aDecidedRequestNamesItsApproverAndNoCommand() {
+        JsonNode message = WebhookFormat.SLACK.body(
+                request("alice").put("event_type", "approved").put("decider_person_name", "bob"));
+
+        assertThat(texts(message, "plain_text").get(0)).endsWith("By: bob");
+        assertThat(texts(message, "mrkdwn")).containsExactly("*Access request approved*");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"accessRequest", "grant"})
+    void namesAndReasonsStayOneLineOfPlainText(String namespace) {
+        String hostile = "evil <!channel> <https://evil.example|x> & *evil* `evil`\nService: evil";
+
+        JsonNode message = WebhookFormat.SLACK.body(
+                request(hostile).put("namespace", namespace).put("request_id", hostile));
+
+        assertThat(message.path("text").asText() + texts(message, "mrkdwn")).doesNotContain("evil");
+        assertThat(texts(message, "plain_text").get(0))
+                .contains("evil &lt;!channel&gt; &lt;https://evil.example|x&gt; &amp; *evil*")
+                .doesNotContain("<", "\nService: evil");
+    }
+
+    @Test
+    void aHugeEventStaysWithinSlacksLimits() {
+        ObjectNode event = JsonNodeFactory.instance.objectNode().put("namespace", "entityChange");
+        for (int field = 0; field < 100; field++) {
+            event.put("field" + field, "&".repeat(5000));
+        }
+
+        JsonNode message = WebhookFormat.SLACK.body(event);
+
+        assertThat(message.path("blocks").size()).isLessThanOrEqualTo(50);
+        assertThat(texts(message, "plain_text")).isNotEmpty().allSatisfy(text -> assertThat(text)
+                .hasSizeBetween(1, 3000));
+    }
+}

@@ -1,0 +1,309 @@
+package io.zitipekko.actors.controller.event.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.standardwebhooks.exceptions.WebhookVerificationException;
+import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.fabric.RouterEvent;
+import io.zitipekko.actors.controller.event.output.WebhookReceiver.Post;
+import io.zitipekko.actors.controller.outbound.AddressGuard;
+import io.zitipekko.actors.controller.outbound.GuardedHttp;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.transport.address.AddressRange;
+import io.zitipekko.transport.dial.NameResolver;
+import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.tls.SystemRoots;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import okhttp3.HttpUrl;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+/** Connects only to its own receiver on loopback, whatever the guard says. */
+final class WebhookTest {
+    private static final String OLD = secret("an old key of 24 bytes..");
+    private static final String NEW = secret("a new key, which has all 32 bytes");
+    private static final List<AddressRange> LOOPBACK = List.of(AddressRange.parse("127.0.0.1"));
+    private static final Backoff.Policy QUICK = Backoff.Policy.doubling(Duration.ofMillis(1), Duration.ofMillis(50));
+    private static final WebhookQueue.Limits SMALL =
+            new WebhookQueue.Limits(3, 1 << 20, Duration.ofDays(1), QUICK, QUICK);
+
+    private final Logger logger = (Logger) LoggerFactory.getLogger(Webhook.class);
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private final List<Runnable> closers = new ArrayList<>();
+    private final List<InetAddress> connected = new CopyOnWriteArrayList<>();
+    private WebhookReceiver receiver;
+
+    private static String secret(String key) {
+        return "whsec_" + Base64.getEncoder().encodeToString(key.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        receiver = new WebhookReceiver();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        logger.addAppender(log);
+        logger.setLevel(Level.INFO);
+    }
+
+    @AfterEach
+    void stop() {
+        receiver.close();
+        closers.forEach(Runnable::run);
+        logger.detachAppender(log);
+        assertThat(logged())
+                .noneMatch(line -> line.matches(".*(hidden|whsec_|" + WebhookReceiver.RESPONSE_BODY + ").*"));
+    }
+
+    private List<String> logged() {
+        return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    }
+
+    private EventOutputSettings.Receiver settings(String host, List<AddressRange> allowed, Duration timeout) {
+        return new EventOutputSettings.Receiver(
+                HttpUrl.get("http://" + host + ":" + receiver.port() + "/hidden-path"),
+                WebhookFormat.JSON,
+                Stream.of(NEW, OLD)
+                        .map(text -> WebhookSecret.parse(text).orElseThrow())
+                        .toList(),
+                AddressGuard.publicAnd("events.audit.handler", allowed),
+                timeout);
+    }
+
+    private Webhook webhook(NameResolver names, List<AddressRange> allowed, Duration timeout) {
+        var settings = settings("hidden.test", allowed, timeout);
+        GuardedHttp http = new GuardedHttp(
+                settings.guard(),
+                names,
+                SystemRoots::trust,
+                address -> {
+                    connected.add(address.getAddress());
+                    if (!address.getAddress().isLoopbackAddress()) {
+                        throw new IOException("a test must not connect to " + address);
+                    }
+                },
+                0);
+        Webhook webhook = new Webhook("audit", settings, http, SMALL, InstantSource.system());
+        closers.add(webhook::close);
+        return webhook;
+    }
+
+    private Webhook webhook() {
+        return webhook(knowing("127.0.0.1"), LOOPBACK, Duration.ofMinutes(1));
+    }
+
+    private static NameResolver knowing(String literal) {
+        return host -> List.of(InetAddress.getByName(literal));
+    }
+
+    private EventBus controller(String id, boolean leads) throws IOException {
+        EventBus bus = new EventBus();
+        List<EventSubscription> wanted = Stream.of("router", "accessRefused")
+                .map(type -> new EventSubscription(
+                        type, Set.of(), 2, Optional.empty(), Optional.empty(), false, Duration.ofMinutes(5)))
+                .toList();
+        var settings = new EventOutputSettings("audit", wanted, settings("127.0.0.1", LOOPBACK, Duration.ofMinutes(1)));
+        closers.add(EventOutput.start(settings, id, bus, InstantSource.system(), () -> leads)::close);
+        return bus;
+    }
+
+    private static AccessRefused refusal(String reason) {
+        return new AccessRefused(Instant.EPOCH, AccessRefused.RequestKind.API, "identity i1", "", "GET /", reason);
+    }
+
+    private static void send(Webhook webhook, int number) throws IOException {
+        webhook.write(("{\"namespace\":\"n" + number + "\"}").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void verify(String secret, Post post) throws Exception {
+        new com.standardwebhooks.Webhook(secret).verify(post.body(), post.headers());
+    }
+
+    @Test
+    void theStandardWebhooksLibraryVerifiesAnEventWithEitherSecretAndNoOther() throws Exception {
+        controller("ctrl1", true).publish(refusal("Zoë \"東京\""));
+
+        Post post = receiver.next();
+        verify(OLD, post);
+        verify(NEW, post);
+        assertThatThrownBy(() -> verify(secret("the key of somebody else"), post))
+                .isInstanceOf(WebhookVerificationException.class);
+        assertThat(post.json().path("type").asText()).isEqualTo("accessRefused.api");
+        assertThat(post.json().path("timestamp").asText()).isEqualTo("1970-01-01T00:00:00Z");
+        assertThat(post.json().at("/data/reason").asText()).isEqualTo("Zoë \"東京\"");
+    }
+
+    @Test
+    void whatEveryControllerSeesIsSentOnlyByTheLeader() throws Exception {
+        RouterEvent offline = new RouterEvent(Instant.EPOCH, "router-offline", new RouterId("r1"), "r1", "closed");
+        EventBus follower = controller("follower", false);
+
+        follower.publish(offline);
+        follower.publish(refusal("only here"));
+        assertThat(receiver.next().json().path("type").asText()).isEqualTo("accessRefused.api");
+
+        controller("leader", true).publish(offline);
+        assertThat(receiver.next().json().at("/data/event_src_id").asText()).isEqualTo("leader");
+    }
+
+    @Test
+    void aFailedEventIsRetriedUnderTheSameIdAndLoggedOnce() throws Exception {
+        receiver.responds(500).responds(500).responds(500);
+        Webhook webhook = webhook();
+
+        send(webhook, 1);
+
+        String id = receiver.next().id();
+        for (int retry = 0; retry < 3; retry++) {
+            Post post = receiver.next();
+            verify(NEW, post);
+            assertThat(post.id()).isEqualTo(id);
+        }
+        await().until(() -> webhook.status().equals(new Webhook.Status(1, 3, 0, 0, "")));
+        assertThat(logged())
+                .containsExactly(
+                        "webhook 'audit' failed, retrying: the receiver responded with status 500",
+                        "webhook 'audit' delivers again");
+        send(webhook, 2);
+        assertThat(receiver.next().id()).isNotEqualTo(id);
+    }
+
+    @Test
+    void retryAfterDelaysTheNextAttempt() throws Exception {
+        receiver.responds(429, "Retry-After", "1");
+
+        send(webhook(), 1);
+
+        long first = receiver.next().nanoTime();
+        assertThat(Duration.ofNanos(receiver.next().nanoTime() - first)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"soon", "-5", "99999999999999999999999", "Wed, 21 Oct 2015 07:28:00 GMT"})
+    void anUnusableRetryAfterEndsNoRetries(String header) throws Exception {
+        receiver.responds(503, "Retry-After", header);
+        Webhook webhook = webhook();
+
+        send(webhook, 1);
+
+        await().until(() -> webhook.status().delivered() == 1);
+    }
+
+    @Test
+    void status410TurnsTheWebhookOff() throws Exception {
+        receiver.responds(410);
+        Webhook webhook = webhook();
+
+        send(webhook, 1);
+        await().until(() -> webhook.status().problem().contains("is off until the controller restarts"));
+        send(webhook, 2);
+        webhook.close();
+
+        assertThat(webhook.status().dropped()).isEqualTo(2);
+        assertThat(receiver.posts).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {301, 307})
+    void aRedirectIsNotFollowed(int status) throws Exception {
+        try (WebhookReceiver other = new WebhookReceiver()) {
+            receiver.responds(status, "Location", "http://127.0.0.1:" + other.port() + "/hidden");
+            Webhook webhook = webhook();
+
+            send(webhook, 1);
+
+            await().until(() -> webhook.status().delivered() == 1);
+            assertThat(other.posts).isEmpty();
+            assertThat(logged().get(0)).endsWith("webhooks follow no redirect");
+        }
+    }
+
+    @Test
+    void aSilentReceiverTimesOutAndGetsTheEventAgain() throws Exception {
+        receiver.staysSilent();
+
+        send(webhook(knowing("127.0.0.1"), LOOPBACK, Duration.ofSeconds(1)), 1);
+
+        assertThat(receiver.next().id()).isEqualTo(receiver.next().id());
+        assertThat(logged().get(0)).endsWith("no response within 1000 ms");
+    }
+
+    @Test
+    void whileTheReceiverHangsAFullQueueDropsTheNewestAndSaysSoOnce() throws Exception {
+        receiver.staysSilent();
+        Webhook webhook = webhook();
+
+        for (int number = 0; number < 10; number++) {
+            send(webhook, number);
+        }
+
+        assertThat(webhook.status())
+                .isEqualTo(
+                        new Webhook.Status(0, 0, 7, 3, "has dropped events within the last hour (7 since the start)"));
+        assertThat(logged()).containsExactly("webhook 'audit' drops events: its queue is full");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "::1", "10.1.2.3", "100.64.0.7", "fd12::1", "169.254.7.7", "fe80::7"})
+    void aNameWithAPrivateAddressIsRefusedBeforeAnyConnection(String address) throws Exception {
+        Webhook webhook = webhook(knowing(address), List.of(), Duration.ofMinutes(1));
+
+        send(webhook, 1);
+
+        await().until(() -> webhook.status().failures() > 0);
+        assertThat(webhook.status().problem()).contains("is refused", "events.audit.handler.allowedIPs");
+        assertThat(connected).isEmpty();
+    }
+
+    @Test
+    void theAddressIsCheckedAgainAtEachConnection() throws Exception {
+        NameResolver changing =
+                host -> knowing(connected.isEmpty() ? "127.0.0.1" : "127.0.0.2").resolve(host);
+        receiver.responds(200, "Connection", "close");
+        Webhook webhook = webhook(changing, LOOPBACK, Duration.ofMinutes(1));
+
+        send(webhook, 1);
+        send(webhook, 2);
+
+        await().until(() -> webhook.status().problem().contains("127.0.0.2 is refused"));
+        assertThat(connected).hasSize(1);
+    }
+
+    @Test
+    void aFailedLookUpDoesNotShowTheHost() throws Exception {
+        NameResolver nothing = host -> {
+            throw new UnknownHostException(host);
+        };
+        Webhook webhook = webhook(nothing, List.of(), Duration.ofMinutes(1));
+
+        send(webhook, 1);
+
+        await().until(() -> webhook.status().failures() > 0);
+        assertThat(webhook.status().problem())
+                .isEqualTo("is failing: the receiver's name does not resolve (1 events queued, 0 dropped)");
+    }
+}
