@@ -3,8 +3,9 @@
 #
 #   packaging/release/data-fixture.sh [LAUNCHER]      default: the build of this checkout
 #
-# The folder has every entity type, a snapshot, log entries after it, a host and an open circuit. It holds no private key; its passwords
-# and tokens belong to a network that is deleted when this script exits. Uses PORT_BASE and the next 6 ports.
+# The folder has every entity type that ReleasedDataFoldersTest does not excuse, a snapshot, log entries after it, a host and an open circuit.
+# It holds no private key; its passwords and tokens belong to a network that is deleted when this script exits.
+# That test also demands a line "# Stores:" for each type that no release has yet. Uses PORT_BASE and the next 6 ports.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 ziti=$(readlink -f "${1:-$root/ziti-pekko}")
@@ -121,6 +122,44 @@ add terminators '{"service":"'"$database"'","router":"'"$router"'","binding":"tr
 manage GET "identities/$server" | jq -er .data.enrollment.ott.jwt >server.jwt
 "$ziti" enroll server.jwt >server.enroll 2>&1
 
+# The types since 0.3.0. The web server stands in for an identity provider, too.
+start listener python3 -m http.server --bind 127.0.0.1 $((base + 5))
+issuer=http://localhost:$((base + 5))
+mkdir .well-known
+jq -n --arg at "$issuer" '{issuer: $at, jwks_uri: "\($at)/keys", authorization_endpoint: "\($at)/auth", token_endpoint: "\($at)/token"}' \
+  >.well-known/openid-configuration
+await "the provider answers" curl -sSf "$issuer/.well-known/openid-configuration"
+# Stores: sso-providers scim-tokens groups
+company=$(create sso-providers '{"name":"company","issuer":"'"$issuer"'","clientId":"ziti","domains":["example.net"]}')
+manage PUT "sso-providers/$company/scim" '{}' >scim.json
+curl -sS --fail -o /dev/null --cacert pki/root-ca/certs/root-ca.chain.pem "$(jq -er .data.url scim.json)/Groups" \
+  -H "Authorization: Bearer $(jq -er .data.token scim.json)" -H 'Content-Type: application/scim+json' \
+  -d '{"schemas":["urn:ietf:params:scim:schemas:core:2.0:Group"],"displayName":"oncall"}'
+# Stores: people devices own-ends
+"$ziti" invite --person carol --group engineering 2>&1 | grep -oE 'ey[A-Za-z0-9_.-]{100,}' | head -n 1 >carol.jwt
+"$ziti" up carol.jwt --home "$work/carol" --enroll-only >carol.enroll 2>&1
+# Stores: retired-keys
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=stolen -days 1 -keyout stolen.key -out stolen.pem 2>/dev/null
+"$ziti" pki retire stolen.pem >/dev/null
+# Stores: retired-routers router-exclusions
+lost=$(create edge-routers '{"name":"r2"}')
+manage GET "edge-routers/$lost" | jq -er .data.enrollmentJwt >r2.jwt
+"$ziti" create config router r2 --dial-only --controller "localhost:$base" -o r2.yml >/dev/null
+"$ziti" router enroll r2.yml --jwt r2.jwt >r2.enroll 2>&1
+manage DELETE "edge-routers/$lost" >/dev/null
+# Stores: join-rules job-identities spent-tokens
+base64url() { base64 -w0 | tr '+/' '-_' | tr -d =; }
+openssl genrsa -out ci.key 2048 2>/dev/null
+modulus=$(openssl rsa -in ci.key -noout -modulus | cut -d= -f2 | basenc -d --base16 | base64url)
+add join-rules "$(jq -n --arg n "$modulus" '{name: "deploy", issuer: "https://ci.example.net", audience: "https://net.example.net",
+  claims: {sub: ["deploy"]}, jwks: ({keys: [{kty: "RSA", kid: "ci", n: $n, e: "AQAB"}]} | tojson)}')"
+signed=$(printf '{"alg":"RS256","kid":"ci"}' | base64url).$(jq -ncj '{iss: "https://ci.example.net", aud: "https://net.example.net",
+  sub: "deploy", jti: "one", iat: (now | floor), exp: (now + 300 | floor)}' | base64url)
+openssl req -new -key provider.key -subj /CN=job -out job.csr
+curl -sS --fail -o /dev/null --cacert pki/root-ca/certs/root-ca.chain.pem "https://localhost:$base/edge/client/v1/enroll/job" \
+  -H "Authorization: Bearer $signed.$(printf %s "$signed" | openssl dgst -sha256 -sign ci.key | base64url)" \
+  -d '{"rule":"deploy","clientCsr":'"$(as_text job.csr)"'}'
+
 session=$(log_in client alice alice-password)
 as_alice() { call "$session" POST "edge/client/v1/$1" "$2" >/dev/null; }
 as_alice posture-response '{"id":"'"$domain"'","typeId":"DOMAIN","domain":"example.net"}'
@@ -129,7 +168,6 @@ openssl req -new -key partner.key -subj /CN=alice -out alice.csr
 as_alice current-api-session/certificates '{"csr":'"$(as_text alice.csr)"'}'
 as_alice current-identity/mfa '{}'
 
-start listener python3 -m http.server --bind 127.0.0.1 $((base + 5))
 start host "$ziti" host web 127.0.0.1:$((base + 5)) -i server.json
 start proxy "$ziti" proxy web:$((base + 6)) -i server.json
 await "web is reached through the network" curl -sSf http://127.0.0.1:$((base + 6))/r1.yml

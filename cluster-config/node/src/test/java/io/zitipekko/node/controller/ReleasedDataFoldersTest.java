@@ -60,6 +60,7 @@ import io.zitipekko.actors.model.type.Revocations;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.Sessions;
 import io.zitipekko.actors.model.type.Terminators;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -69,10 +70,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +89,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(120)
 class ReleasedDataFoldersTest {
     private static final Path FIXTURES = Path.of("src/test/resources/data-folders");
+
+    /**
+     * The types that the script does not store. A strict network refuses the legacy logins whose sessions the fixtures
+     * hold. The script has no steps for grants and requests yet.
+     */
+    private static final Set<String> EXCUSED = Set.of("strict-modes", "grants", "access-requests", "request-policies");
 
     @TempDir
     Path data;
@@ -110,7 +120,7 @@ class ReleasedDataFoldersTest {
             Controller writer = only(view, Controllers.TYPE);
             assertThat(writer.version()).startsWith("ziti-pekko-" + release);
             for (EntityType<?> type : EntityTypes.all()) {
-                if (writer.has(type.since())) {
+                if (writer.has(type.since()) && !EXCUSED.contains(type.name())) {
                     assertEachFieldIsKnown(view, type);
                 }
             }
@@ -131,6 +141,22 @@ class ReleasedDataFoldersTest {
         } finally {
             system.terminate();
         }
+    }
+
+    /** The next release's fixture does not exist yet, and afterwards it is too late to add to it. */
+    @Test
+    void theScriptStoresEachTypeThatIsNewerThanRelease020() throws IOException {
+        Set<String> stored = Files.readAllLines(Path.of("../../packaging/release/data-fixture.sh")).stream()
+                .filter(line -> line.startsWith("# Stores: "))
+                .flatMap(line -> Stream.of(line.split(" ", -1)))
+                .collect(Collectors.toSet());
+
+        assertThat(EntityTypes.all())
+                .filteredOn(
+                        type -> type.since().compareTo(CapabilityLevel.GUARDED) >= 0 && !EXCUSED.contains(type.name()))
+                .extracting(type -> type.name())
+                .as("types that packaging/release/data-fixture.sh must create, and name in a line '# Stores:'")
+                .isSubsetOf(stored);
     }
 
     /** A proposal has an entity with all its stored fields, and its expected value with the known ones only. */
@@ -188,7 +214,8 @@ class ReleasedDataFoldersTest {
                 .extracting(
                         AuthPolicy::updbMinPasswordLength, AuthPolicy::updbMaxAttempts, AuthPolicy::updbLockoutMinutes)
                 .containsExactly(12, 5, 15);
-        ExternalJwtSigner signer = only(view, ExternalJwtSigners.TYPE);
+        ExternalJwtSigner signer = view.find(ExternalJwtSigners.TYPE, ExternalJwtSigners.BY_NAME, "provider")
+                .orElseThrow();
         assertThat(staff.extJwt().allowedSigners()).containsExactly(signer.id());
         assertThat(signer.issuer()).isEqualTo("https://idp.example.net");
         assertThat(only(view, Cas.TYPE).identityRoles()).containsExactly("guests");
