@@ -6,10 +6,10 @@ import { address, count, el, label, muted, state, time } from './dom.js';
 /** @typedef {{online: boolean, at: string | null, since: string | null}} Contact */
 
 /**
- * A name, cut after two lines. It cannot change the direction of the text around it.
+ * A name. A long one is cut after two lines, and is whole in its tooltip. It cannot change the direction of the text around it.
  * @type {(text: string, kind?: string) => HTMLElement}
  */
-export const named = (text, kind = '') => el('bdi', { class: `name ${kind}`, ...(text.length > 30 && { title: text }) }, text);
+export const named = (text, kind = '') => el('bdi', { class: `name ${kind}`, ...(text.length > 36 && { title: text }) }, text);
 
 /** @type {(page: 'service' | 'person' | 'identity', name: string) => HTMLElement} */
 export const to = (page, name) => el('a', { href: address(page, { name }) }, named(name));

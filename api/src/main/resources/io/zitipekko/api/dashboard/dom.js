@@ -83,16 +83,6 @@ export function bytes(total) {
 export const traffic = (bytesPerSecond) => (bytesPerSecond === null ? '–' : `${bytes(bytesPerSecond)}/s`);
 
 /**
- * In its two largest units, such as "2 h 30 min".
- * @param {number} seconds
- */
-export function duration(seconds) {
-  const parts = Object.entries({ d: seconds / 86_400, h: seconds / 3600 % 24, min: seconds / 60 % 60, s: seconds % 60 });
-  const first = parts.findIndex(([, value]) => value >= 1);
-  return first < 0 ? '< 1 s' : parts.slice(first, first + 2).filter(([, value]) => value >= 1).map(([unit, value]) => `${Math.floor(value)} ${unit}`).join(' ');
-}
-
-/**
  * The local time, with the date unless it is today.
  * @param {string} iso
  * @param {boolean} [seconds]

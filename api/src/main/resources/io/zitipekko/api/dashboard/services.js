@@ -58,7 +58,7 @@ export function oneService(service) {
     ['Path', (row) => el('span', { class: 'some' }, ...row.path.flatMap((router) => [muted('→'), named(router)]).slice(1))],
     ['Host', (row) => (row.host ? named(row.host) : muted('–'))],
     ['Ends, as reported', (row) => protection(row.verified ? 'verified' : 'not verified')],
-    ['Circuit', (row) => muted(row.id)],
+    ['Circuit', (row) => named(row.id, 'muted')],
     ['Opened', (row) => time(row.createdAt, true), 'end'],
   ];
   const { dial, bind } = accessTo(service);
