@@ -89,7 +89,8 @@ class SendTuningTest {
                 SocketChannel channel = SocketChannel.open(listener.getLocalAddress())) {
             int socket = Descriptors.of(channel);
             String before = congestionControl(socket);
-            SendTuning tuning = new SendTuning(channel, ConfigFactory.parseMap(Map.of(SETTING, setting)), System::nanoTime);
+            SendTuning tuning =
+                    new SendTuning(channel, ConfigFactory.parseMap(Map.of(SETTING, setting)), System::nanoTime);
 
             await().atMost(PATIENCE).until(() -> {
                 tuning.wrote(1 << 20);

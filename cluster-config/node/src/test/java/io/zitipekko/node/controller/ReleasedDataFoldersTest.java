@@ -92,9 +92,9 @@ class ReleasedDataFoldersTest {
 
     /**
      * The types that the script does not store. A strict network refuses the legacy logins whose sessions the fixtures
-     * hold. The script has no steps for grants and requests yet.
+     * hold.
      */
-    private static final Set<String> EXCUSED = Set.of("strict-modes", "grants", "access-requests", "request-policies");
+    private static final Set<String> EXCUSED = Set.of("strict-modes");
 
     @TempDir
     Path data;

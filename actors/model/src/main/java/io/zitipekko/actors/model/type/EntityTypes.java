@@ -27,7 +27,6 @@ public final class EntityTypes {
             People.TYPE,
             Devices.TYPE,
             Services.TYPE,
-            Grants.TYPE,
             Fleets.TYPE,
             EdgeRouters.TYPE,
             PostureChecks.TYPE,
