@@ -1,6 +1,7 @@
 package io.zitipekko.api.dashboard;
 
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
@@ -8,16 +9,22 @@ import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.Selection;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.api.dashboard.Search.Found;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Who may dial or host which service, and why. Only the rows of one page are built. */
 record AccessTables(Snapshot network, Instant now) {
@@ -27,8 +34,11 @@ record AccessTables(Snapshot network, Instant now) {
      *
      * @param roles those of its roles that select somebody
      * @param checks the posture checks that it requires
+     * @param grant null for an ordinary policy
      */
-    record Reason(String policy, Names roles, Names checks) {}
+    record Reason(String policy, Names roles, Names checks, @Nullable GrantRow grant) {}
+
+    record GrantRow(Owner.Ref who, String service, Instant expiresAt, String reason, String grantedBy) {}
 
     /**
      * @param allowed how many of the {@code devices} have the access
@@ -69,10 +79,39 @@ record AccessTables(Snapshot network, Instant now) {
                 service -> row(owner, service, type));
     }
 
-    /** The roles of the service's policies of this type. */
+    /** @param owner empty for the grants of everybody. A device also has those of its person */
+    Found<GrantRow> grants(Optional<Owner> owner, Search search) {
+        ModelView view = network.view;
+        Set<EntityId> holders = new HashSet<>();
+        owner.map(Owner::person).ifPresent(person -> holders.add(person.id()));
+        owner.stream().flatMap(who -> who.identities().stream()).forEach(identity -> {
+            holders.add(identity.id());
+            Devices.owner(view, identity.id()).ifPresent(person -> holders.add(person.id()));
+        });
+        return search.in(
+                network.grants.stream()
+                        // Without a leader, nobody deletes a grant at its end.
+                        .filter(grant -> grant.expiresAt().isAfter(now))
+                        .filter(grant -> owner.isEmpty() || holders.contains(grant.holder()))
+                        .toList(),
+                grant -> Stream.of(Grants.holderName(view, grant), Grants.serviceName(view, grant), grant.reason()),
+                this::row);
+    }
+
+    private GrantRow row(Grant grant) {
+        return new GrantRow(
+                new Owner.Ref(grant.personId() == null ? "identity" : "person", Grants.holderName(network.view, grant)),
+                Grants.serviceName(network.view, grant),
+                grant.expiresAt(),
+                grant.reason(),
+                grant.grantedBy());
+    }
+
+    /** The roles of the service's ordinary policies of this type. */
     Stream<String> roles(Service service, PolicyType type) {
         ModelView view = network.view;
         return view.policies().policiesOf(service.id()).stream()
+                .filter(id -> Grants.ofPolicy(view, id).isEmpty())
                 .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
                 .filter(policy -> policy.type() == type)
                 .flatMap(policy -> written(policy.identityRoles(), policy.semantic()))
@@ -117,7 +156,8 @@ record AccessTables(Snapshot network, Instant now) {
                         network.view.policies().selectedPostureChecks(policy.id()).stream()
                                 .flatMap(id -> network.view.get(PostureChecks.TYPE, id).stream())
                                 .map(PostureCheck::name),
-                        Names.FEW));
+                        Names.FEW),
+                Grants.ofPolicy(network.view, policy.id()).map(this::row).orElse(null));
     }
 
     private static List<String> selecting(ServicePolicy policy, Identity identity) {

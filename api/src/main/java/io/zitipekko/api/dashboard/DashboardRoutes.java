@@ -101,6 +101,7 @@ public final class DashboardRoutes {
                 people.identity(network.identity(request.parameter("identity").orElse("")), Names.MANY);
             case "dial" -> allowed.apply(PolicyType.DIAL);
             case "bind" -> allowed.apply(PolicyType.BIND);
+            case "grants" -> access.grants(owner, search);
             case "refusals" ->
                 search.in(
                         diagnosis.refusals().all(),

@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.RouterStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.Service;
@@ -20,6 +21,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Devices;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.People;
 import io.zitipekko.actors.model.type.Services;
@@ -120,6 +122,8 @@ final class Snapshot {
     final List<Owner> people;
     /** The people, and the identities that are no devices. */
     final List<Owner> owners;
+    /** The first to end first. */
+    final List<Grant> grants;
 
     final List<Problem> problems = new ArrayList<>();
     final Map<String, String> serviceProblems;
@@ -164,6 +168,9 @@ final class Snapshot {
         identitiesOnline = identities.stream().filter(this::isOnline).count();
         owners = sorted(owners(view, identities), Owner::name);
         people = owners.stream().filter(owner -> owner.person() != null).toList();
+        grants = view.all(Grants.TYPE).stream()
+                .sorted(Comparator.comparing(Grant::expiresAt))
+                .toList();
         peopleOnline = people.stream()
                 .filter(person -> person.identities().stream().anyMatch(this::isOnline))
                 .count();

@@ -1,6 +1,6 @@
 // Who may dial or host which service, and why. The rows' types are the records of AccessTables.java.
 import { addresses, lines, named, presence, tags, to } from './cells.js';
-import { count, el, link, muted, state } from './dom.js';
+import { count, el, link, muted, state, time } from './dom.js';
 import { table } from './table.js';
 
 /**
@@ -9,12 +9,16 @@ import { table } from './table.js';
  */
 /** @typedef {import('./cells.js').Names} Names */
 /** @typedef {{kind: 'person' | 'identity', name: string}} Who */
-/** @typedef {{policy: string, roles: Names, checks: Names}} Reason */
+/** @typedef {{who: Who, service: string, expiresAt: string, reason: string, grantedBy: string}} Grant */
+/** @typedef {{policy: string, roles: Names, checks: Names, grant: Grant | null}} Reason */
 /** @typedef {{who: Who, state: string, service: string, addresses: Names, allowed: number, devices: number, routed: boolean, reasons: Reason[], reasonCount: number}} Access */
 
 /** @type {(reason: Reason) => HTMLElement} */
-const reason = ({ policy, roles, checks }) => lines(
-  el('span', { class: 'some' }, tags(roles), muted('in policy'), named(policy)),
+const reason = ({ policy, roles, checks, grant }) => lines(
+  el('span', { class: 'some' }, ...(grant
+    ? [el('span', { class: 'tag grant' }, 'Grant until ', time(grant.expiresAt)), muted('by'), named(grant.grantedBy)]
+    : [tags(roles), muted('in policy'), named(policy)])),
+  grant ? named(grant.reason) : '',
   checks.total > 0 ? el('span', { class: 'some' }, 'If the device passes', tags(checks)) : '');
 
 /** @type {Column<Access>} */
@@ -46,3 +50,19 @@ export const accessOf = (parameters) => [
   table({ ...COMMON, title: 'May reach', source: 'dial', parameters, empty: 'No service.', columns: [...WHAT, WHY, EXPLAIN] }),
   table({ ...COMMON, title: 'May host', source: 'bind', parameters, columns: [...WHAT, WHY] }),
 ];
+
+/**
+ * @param {Record<string, string>} parameters names a person or an identity, or nobody for all grants
+ * @param {string} [empty]
+ */
+export function grants(parameters, empty) {
+  /** @type {Column<Grant>[]} */
+  const columns = [
+    ['Who', ({ who }) => to(who.kind, who.name)],
+    ['Service', (row) => to('service', row.service)],
+    ['Reason', (row) => named(row.reason)],
+    ['Granted by', (row) => named(row.grantedBy)],
+    ['Ends', (row) => time(row.expiresAt), 'end'],
+  ];
+  return table({ ...COMMON, title: 'Grants', source: 'grants', parameters, empty, columns });
+}

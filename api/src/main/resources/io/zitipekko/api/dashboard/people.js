@@ -1,5 +1,5 @@
 // The pages of people and identities. The rows' types are the records of PeopleTables.java.
-import { accessOf } from './access.js';
+import { accessOf, grants } from './access.js';
 import { contact, lines, named, presence, tags, to } from './cells.js';
 import { count, label, muted, state, time } from './dom.js';
 import { facts, table } from './table.js';
@@ -80,6 +80,7 @@ export function onePerson(person) {
   return [
     facts('person', { person }, about),
     table({ title: 'Devices', source: 'identities', parameters: { person }, empty: 'No devices.', columns: [NAME, ...DEVICE, login] }),
+    grants({ person }),
     ...accessOf({ person }),
   ];
 }
@@ -95,5 +96,5 @@ export function oneIdentity(identity) {
     ['Rights', (row) => (row.admin ? 'Administrator' : '')],
     ROLES,
   ];
-  return [facts('identity', { identity }, about), ...accessOf({ identity })];
+  return [facts('identity', { identity }, about), grants({ identity }), ...accessOf({ identity })];
 }

@@ -13,11 +13,13 @@ import io.zitipekko.actors.model.entity.ConfigType;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.EdgeRouterBuilder;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.GrantBuilder;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.ServiceBuilder;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.ConfigId;
+import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RouterId;
@@ -27,6 +29,7 @@ import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.Devices;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.People;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -98,6 +101,19 @@ final class ExampleNetwork {
                         List.of(roles),
                         List.of("@" + service),
                         List.of()));
+    }
+
+    void grant(String person, String service, Instant end) {
+        commit(Grants.create(GrantBuilder.builder()
+                .id(new GrantId(person + "-" + service))
+                .meta(META)
+                .personId(new PersonId(person + "-id"))
+                .serviceId(new ServiceId(service))
+                .expiresAt(end)
+                .reason("incident 412")
+                .grantedById("admin-id")
+                .grantedBy("admin")
+                .build()));
     }
 
     void router(String name) {

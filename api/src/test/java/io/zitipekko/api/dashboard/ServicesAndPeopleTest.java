@@ -8,9 +8,11 @@ import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.api.dashboard.AccessTables.AccessRow;
+import io.zitipekko.api.dashboard.AccessTables.GrantRow;
 import io.zitipekko.api.dashboard.PeopleTables.Contact;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +84,31 @@ final class ServicesAndPeopleTest {
         assertThat(access.of(snapshot.person("carol"), PolicyType.DIAL, ALL).rows())
                 .isEmpty();
         assertThat(access.to(snapshot.service("db"), PolicyType.BIND, ALL).rows())
+                .isEmpty();
+    }
+
+    @Test
+    void aGrantIsListedForItsPersonAndTheirDevicesUntilItsEnd() {
+        network.service("db", "any");
+        network.person("alice", "staff", "laptop");
+        network.person("bob", "staff", "laptop");
+        network.grant("alice", "db", NOW.plusSeconds(1));
+        Snapshot snapshot = network.snapshot();
+        AccessTables access = new AccessTables(snapshot, NOW);
+        GrantRow grant =
+                new GrantRow(new Owner.Ref("person", "alice"), "db", NOW.plusSeconds(1), "incident 412", "admin");
+
+        assertThat(access.grants(Optional.of(snapshot.person("alice")), ALL).rows())
+                .containsExactly(grant);
+        assertThat(access.grants(Optional.of(Owner.of(snapshot.identity("alice-laptop"))), ALL)
+                        .rows())
+                .containsExactly(grant);
+        assertThat(access.grants(Optional.of(snapshot.person("bob")), ALL).rows())
+                .isEmpty();
+        assertThat(access.roles(snapshot.service("db"), PolicyType.DIAL)).isEmpty();
+        assertThat(new AccessTables(snapshot, NOW.plusSeconds(1))
+                        .grants(Optional.empty(), ALL)
+                        .rows())
                 .isEmpty();
     }
 

@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
+import io.zitipekko.actors.controller.event.access.GrantEvent;
 import io.zitipekko.actors.controller.event.access.SessionEvent;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
@@ -16,8 +17,10 @@ import io.zitipekko.actors.model.entity.ApiSessionCertificate;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PostureData;
 import io.zitipekko.actors.model.entity.Session;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -62,6 +65,9 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
             if (change.type() == Devices.TYPE && origin.leads() && !what.equals("updated")) {
                 device(commit, new IdentityId(change.id().value()), what);
             }
+            if (change.type() == Grants.TYPE && origin.leads()) {
+                grant(commit, change.id(), what);
+            }
             configured.add(change.type().name());
             events.publish(new EntityChangeEvent(
                     clock.instant(),
@@ -88,6 +94,25 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
                     configured,
                     origin));
         }
+    }
+
+    private void grant(Model.Commit commit, EntityId id, String what) {
+        ModelView view = what.equals("deleted") ? commit.before() : commit.after();
+        Proposal.Author author = commit.changeSet().author();
+        String type =
+                switch (what) {
+                    case "created" -> what;
+                    case "updated" -> "extended";
+                    default -> author.equals(Grants.EXPIRY) ? "expired" : "ended";
+                };
+        view.get(Grants.TYPE, id)
+                .ifPresent(grant -> events.publish(new GrantEvent(
+                        clock.instant(),
+                        type,
+                        grant,
+                        Grants.holderName(view, grant),
+                        Grants.serviceName(view, grant),
+                        author)));
     }
 
     private void device(Model.Commit commit, IdentityId id, String what) {

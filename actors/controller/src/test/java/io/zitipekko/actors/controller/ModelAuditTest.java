@@ -8,15 +8,21 @@ import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
+import io.zitipekko.actors.controller.event.access.GrantEvent;
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.DeviceState;
+import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.People;
 import io.zitipekko.actors.model.type.PostureAnswers;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -64,6 +70,32 @@ class ModelAuditTest {
 
         assertThat(devices).containsExactly("created d1 of ann", "deleted d1 of ann");
         assertThat(published).containsOnlyOnce("created identities d1");
+    }
+
+    @Test
+    void aGrantsEventsHaveNamesAndTellExpiryFromAnEarlyEnd() {
+        List<String> grants = new ArrayList<>();
+        EventBus events = new EventBus();
+        model.subscribe(new ModelAudit(events, Clock.systemUTC(), ControllerCluster.alone("ctrl1"), "v1"));
+        events.subscribe(
+                GrantEvent.class,
+                event -> grants.add(event.eventType() + " " + event.holderName() + " " + event.serviceName()));
+        Grant first = Samples.grant("g1", new IdentityId("i1"), "s1");
+        change(
+                Samples.put(Samples.identity("i1", "ann", new String[0])),
+                Samples.put(Samples.service("s1", "db", List.of())));
+
+        change(Samples.put(Grants.TYPE, first), Samples.put(Grants.TYPE, first.withId(new GrantId("g2"))));
+        change(Samples.replace(
+                Grants.TYPE, first, first.withExpiresAt(first.expiresAt().plusSeconds(1))));
+        model.propose(new Proposal(List.of(Samples.delete(Grants.TYPE, "g1")), Grants.EXPIRY))
+                .toCompletableFuture()
+                .join();
+        change(Samples.delete(Services.TYPE, "s1"));
+
+        assertThat(grants)
+                .containsExactly(
+                        "created ann db", "created ann db", "extended ann db", "expired ann db", "ended ann db");
     }
 
     @Test

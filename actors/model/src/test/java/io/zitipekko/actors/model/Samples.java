@@ -24,6 +24,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.ExternalJwtSignerBuilder;
 import io.zitipekko.actors.model.entity.Fleet;
+import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.IdentityBuilder;
 import io.zitipekko.actors.model.entity.Mfa;
@@ -53,8 +54,10 @@ import io.zitipekko.actors.model.id.ControllerId;
 import io.zitipekko.actors.model.id.EdgeRouterPolicyId;
 import io.zitipekko.actors.model.id.EnrollmentId;
 import io.zitipekko.actors.model.id.EnrollmentKeyId;
+import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.FleetId;
+import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.MfaId;
 import io.zitipekko.actors.model.id.PersonId;
@@ -558,6 +561,21 @@ public final class Samples {
                 Set.of(),
                 Set.of(),
                 true,
+                null);
+    }
+
+    /** For an hour from {@link #THEN}. */
+    public static Grant grant(String id, EntityId holder, String service) {
+        return new Grant(
+                new GrantId(id),
+                META,
+                holder instanceof PersonId person ? person : null,
+                holder instanceof IdentityId identity ? identity : null,
+                new ServiceId(service),
+                THEN.plusSeconds(3600),
+                "incident 412",
+                "admin",
+                "Default Admin",
                 null);
     }
 

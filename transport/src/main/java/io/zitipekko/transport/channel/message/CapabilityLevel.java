@@ -35,7 +35,9 @@ public enum CapabilityLevel {
      * A controller knows people, their devices and groups, SSO providers and join rules. It also routes a resume to the host
      * that has the connection, and moves traffic away from a router that drains.
      */
-    TEAMS(5);
+    TEAMS(5),
+    /** A controller knows grants and access requests, and answers queries of its history. */
+    GRANTS(6);
 
     /** The level of this build. */
     public static final CapabilityLevel CURRENT = values()[values().length - 1];

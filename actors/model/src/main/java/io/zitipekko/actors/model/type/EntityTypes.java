@@ -27,6 +27,7 @@ public final class EntityTypes {
             People.TYPE,
             Devices.TYPE,
             Services.TYPE,
+            Grants.TYPE,
             Fleets.TYPE,
             EdgeRouters.TYPE,
             PostureChecks.TYPE,

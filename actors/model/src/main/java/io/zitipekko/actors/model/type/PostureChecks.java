@@ -1,5 +1,6 @@
 package io.zitipekko.actors.model.type;
 
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
@@ -12,6 +13,7 @@ import io.zitipekko.actors.model.entity.PostureCheck.OperatingSystems;
 import io.zitipekko.actors.model.entity.PostureCheck.ProcessMulti;
 import io.zitipekko.actors.model.entity.PostureCheck.Program;
 import io.zitipekko.actors.model.entity.PostureCheck.SingleProcess;
+import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.posture.VersionRange;
 import java.util.List;
@@ -29,7 +31,7 @@ public final class PostureChecks {
             .unique(BY_NAME)
             .key(BY_ROLE_ATTRIBUTE)
             .sized("roleAttributes", check -> check.roleAttributes().size())
-            .rules(PostureChecks::check)
+            .rules(new CheckRules())
             .build();
 
     /** Maximum number of entries in a list. */
@@ -39,6 +41,20 @@ public final class PostureChecks {
     private static final Pattern MAC = Pattern.compile("(?:[0-9a-f]{2}){6,20}");
 
     private PostureChecks() {}
+
+    private static final class CheckRules implements EntityType.Rules<PostureCheck> {
+        @Override
+        public void check(PostureCheck check, @Nullable PostureCheck before, Entities entities) {
+            PostureChecks.check(check, before, entities);
+        }
+
+        @Override
+        public List<Change> onPut(PostureCheck check, @Nullable PostureCheck before, Entities entities) {
+            return before != null && before.roleAttributes().equals(check.roleAttributes())
+                    ? List.of()
+                    : GrantPolicies.inStep(List.of(RoleExpression.ALL), null, entities);
+        }
+    }
 
     private static void check(PostureCheck check, @Nullable PostureCheck before, Entities entities) {
         FieldRules.name(check.name());

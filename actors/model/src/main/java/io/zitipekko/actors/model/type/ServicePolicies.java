@@ -1,8 +1,10 @@
 package io.zitipekko.actors.model.type;
 
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
@@ -29,6 +31,7 @@ public final class ServicePolicies {
                     "service-policies", ServicePolicy.class, ServicePolicyId::new)
             .unique(BY_NAME)
             .key(BY_PERSON)
+            .key(GrantPolicies.BY_GUARDED_ROLE)
             .reference(Reference.clean(BY_NAMED_IDENTITY, () -> Identities.TYPE, ServicePolicies::withoutIdentity)
                     .missingIsInvalid())
             .reference(Reference.clean(BY_NAMED_SERVICE, () -> Services.TYPE, ServicePolicies::withoutService)
@@ -39,12 +42,12 @@ public final class ServicePolicies {
             .sized("identityRoles", policy -> policy.identityRoles().size())
             .sized("serviceRoles", policy -> policy.serviceRoles().size())
             .sized("postureCheckRoles", policy -> policy.postureCheckRoles().size())
-            .rules(ServicePolicies::check)
+            .rules(new ServicePolicyRules())
             .build();
 
     private ServicePolicies() {}
 
-    private static void check(ServicePolicy policy, @Nullable ServicePolicy before, Entities entities) {
+    private static void check(ServicePolicy policy, Entities entities) {
         PolicyRules.check(policy.name(), policy.semantic());
         if (policy.type() == null) {
             throw FieldRules.invalid("type", null, "expected Dial or Bind");
@@ -53,6 +56,36 @@ public final class ServicePolicies {
         PolicyRules.checkRoles("serviceRoles", policy.serviceRoles());
         PolicyRules.checkServices(policy.serviceRoles(), entities);
         PolicyRules.checkRoles("postureCheckRoles", policy.postureCheckRoles());
+    }
+
+    private static final class ServicePolicyRules implements EntityType.Rules<ServicePolicy> {
+        @Override
+        public void check(ServicePolicy policy, @Nullable ServicePolicy before, Entities entities) {
+            ServicePolicies.check(policy, entities);
+        }
+
+        @Override
+        public void checkAllowed(ServicePolicy policy, @Nullable ServicePolicy after, Entities entities) {
+            if (Grants.ofPolicy(entities, policy.id()).isPresent()) {
+                throw new ModelException(
+                        ModelException.Kind.PROTECTED,
+                        "policy '" + policy.name() + "' belongs to a grant: extend or end grant " + policy.id()
+                                + " instead",
+                        "id",
+                        policy.id().value());
+            }
+            EntityType.Rules.super.checkAllowed(policy, after, entities);
+        }
+
+        @Override
+        public List<Change> onPut(ServicePolicy policy, @Nullable ServicePolicy before, Entities entities) {
+            return GrantPolicies.afterPut(policy, before, entities);
+        }
+
+        @Override
+        public List<Change> onDelete(ServicePolicy policy, Entities entities) {
+            return GrantPolicies.beforeDelete(policy, entities);
+        }
     }
 
     private static ServicePolicy withoutIdentity(ServicePolicy policy, EntityId id) {

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.model.type;
 
+import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
@@ -32,13 +33,25 @@ public final class Services {
             .reference(Reference.clean(BY_CONFIG, () -> Configs.TYPE, Services::withoutConfig))
             .sized("roleAttributes", service -> service.roleAttributes().size())
             .sized("configs", service -> service.configs().size())
-            .rules(Services::check)
+            .rules(new ServiceRules())
             .build();
 
     /** Names of terminator strategies (protocol/06 section 5.3). */
     public static final Set<String> TERMINATOR_STRATEGIES = Set.of("smartrouting", "weighted", "random", "sticky");
 
     private Services() {}
+
+    private static final class ServiceRules implements EntityType.Rules<Service> {
+        @Override
+        public void check(Service service, @Nullable Service before, Entities entities) {
+            Services.check(service, before, entities);
+        }
+
+        @Override
+        public List<Change> onPut(Service service, @Nullable Service before, Entities entities) {
+            return GrantPolicies.inStep(List.of("@" + service.id()), null, entities);
+        }
+    }
 
     private static void check(Service service, @Nullable Service before, Entities entities) {
         FieldRules.name(service.name());

@@ -15,6 +15,7 @@ import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.access.ConnectEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
+import io.zitipekko.actors.controller.event.access.GrantEvent;
 import io.zitipekko.actors.controller.event.access.SdkEvent;
 import io.zitipekko.actors.controller.event.access.SessionEvent;
 import io.zitipekko.actors.controller.event.access.TokenSessionEvent;
@@ -27,6 +28,7 @@ import io.zitipekko.actors.controller.event.fabric.TerminatorEvent;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.token.ServiceSessionTokens;
 import java.time.Instant;
@@ -98,6 +100,21 @@ record EventJson(String nodeId) {
         }
     }
 
+    private static void grant(ObjectNode json, GrantEvent event) {
+        Grant grant = event.grant();
+        String holder = grant.personId() == null ? "identity" : "person";
+        json.put("grant_id", grant.id().value())
+                .put(holder + "_id", grant.holder().value())
+                .put(holder + "_name", event.holderName())
+                .put("service_id", grant.serviceId().value())
+                .put("service_name", event.serviceName())
+                .put("expires_at", grant.expiresAt().toString())
+                .put("reason", grant.reason())
+                .put("granted_by", grant.grantedBy())
+                .put("request_id", Objects.toString(grant.requestId(), ""))
+                .put("author", event.author().name());
+    }
+
     private static void details(ObjectNode json, Event event) {
         if (event instanceof AccessRefused refused) {
             json.put("subject", refused.subject())
@@ -156,6 +173,8 @@ record EventJson(String nodeId) {
                     .put("person_name", change.person().name())
                     .put("provider_id", Objects.toString(change.person().providerId(), ""))
                     .put("remote_address", change.remoteAddress());
+        } else if (event instanceof GrantEvent change) {
+            grant(json, change);
         } else if (event instanceof SdkEvent sdk) {
             json.put("identity_id", sdk.identityId().value());
         } else if (event instanceof ConnectEvent connect) {

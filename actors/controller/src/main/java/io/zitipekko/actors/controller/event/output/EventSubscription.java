@@ -75,6 +75,7 @@ public record EventSubscription(
             "service",
             "usage",
             "device",
+            "grant",
             "accessRefused");
 
     /** The name of routers in earlier releases. It works on, so that no audit loses them. */

@@ -5,15 +5,19 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.transport.refusal.PlainText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * An event as a message for Slack's incoming webhooks. Whatever users can choose stands only in {@code plain_text}
  * blocks, in which Slack finds no mention, link or markup, and takes one line, so that it cannot imitate another.
  */
 final class SlackMessage {
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]{0,63}");
     private static final Set<String> ENVELOPE =
             Set.of("namespace", "event_type", "eventType", "event_src_id", "timestamp");
 
@@ -25,14 +29,16 @@ final class SlackMessage {
     private SlackMessage() {}
 
     static ObjectNode of(String type, JsonNode event) {
+        boolean request = event.path("namespace").asText().equals("accessRequest");
+        String title = request ? requestTitle(event.path("event_type").asText()) : type;
         // Notifications show this text, and Slack parses it. Ours are the only words in it.
         ObjectNode message =
-                JsonNodeFactory.instance.objectNode().put("text", type).put("unfurl_links", false);
+                JsonNodeFactory.instance.objectNode().put("text", title).put("unfurl_links", false);
         ArrayNode blocks = message.putArray("blocks");
-        add(blocks, "mrkdwn", "*" + type + "*");
+        add(blocks, "mrkdwn", "*" + title + "*");
 
         StringBuilder text = new StringBuilder();
-        for (String line : fields(event)) {
+        for (String line : request ? requestLines(event) : fields(event)) {
             String escaped = line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
             if (text.length() + escaped.length() >= MAX_BLOCK_TEXT) {
                 add(blocks, "plain_text", text.toString());
@@ -43,7 +49,34 @@ final class SlackMessage {
         if (!text.isEmpty()) {
             add(blocks, "plain_text", text.toString());
         }
+        String id = event.path("request_id").asText();
+        if (type.equals("accessRequest.requested") && ID.matcher(id).matches()) {
+            add(blocks, "mrkdwn", "Run `ziti-pekko approve " + id + "` or `ziti-pekko deny " + id + "`");
+        }
         return message;
+    }
+
+    private static String requestTitle(String subtype) {
+        return subtype.equals("requested") ? "Access requested" : "Access request " + subtype;
+    }
+
+    private static List<String> requestLines(JsonNode event) {
+        List<String> lines = new ArrayList<>();
+        line(lines, "Person", event.path("person_name").asText());
+        line(lines, "Identity", event.path("identity_name").asText());
+        line(lines, "Service", event.path("service_name").asText());
+        line(
+                lines,
+                "For",
+                Duration.ofSeconds(event.path("duration_seconds").asLong())
+                        .toString()
+                        .substring("PT".length())
+                        .toLowerCase(Locale.ROOT));
+        line(lines, "Reason", event.path("reason").asText());
+        String person = event.path("decider_person_name").asText();
+        line(lines, "By", person.isEmpty() ? event.path("decider_identity_name").asText() : person);
+        line(lines, "Comment", event.path("comment").asText());
+        return lines;
     }
 
     private static List<String> fields(JsonNode event) {

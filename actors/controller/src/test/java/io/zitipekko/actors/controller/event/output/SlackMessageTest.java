@@ -7,15 +7,20 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SlackMessageTest {
-    private static ObjectNode device(String person) {
+    private static ObjectNode request(String text) {
         return JsonNodeFactory.instance
                 .objectNode()
-                .put("namespace", "device")
-                .put("event_type", "created")
-                .put("person_name", person)
-                .put("identity_name", "laptop");
+                .put("namespace", "accessRequest")
+                .put("event_type", "requested")
+                .put("request_id", "r7")
+                .put("person_name", text)
+                .put("service_name", "db")
+                .put("duration_seconds", 5400)
+                .put("reason", text);
     }
 
     private static List<String> texts(JsonNode message, String type) {
@@ -27,18 +32,31 @@ final class SlackMessageTest {
     }
 
     @Test
-    void aMessageNamesTheEventAndListsItsFields() {
-        JsonNode message = WebhookFormat.SLACK.body(device("alice"));
+    void aRequestSaysWhoWantsWhatAndHowToApproveIt() {
+        JsonNode message = WebhookFormat.SLACK.body(request("alice").put("reason", "incident 412"));
 
-        assertThat(texts(message, "mrkdwn")).containsExactly("*device.created*");
-        assertThat(texts(message, "plain_text")).containsExactly("person_name: alice\nidentity_name: laptop");
+        assertThat(texts(message, "plain_text"))
+                .containsExactly("Person: alice\nService: db\nFor: 1h30m\nReason: incident 412");
+        assertThat(texts(message, "mrkdwn"))
+                .containsExactly("*Access requested*", "Run `ziti-pekko approve r7` or `ziti-pekko deny r7`");
     }
 
     @Test
-    void namesStayOneLineOfPlainText() {
+    void aDecidedRequestNamesItsApproverAndNoCommand() {
+        JsonNode message = WebhookFormat.SLACK.body(
+                request("alice").put("event_type", "approved").put("decider_person_name", "bob"));
+
+        assertThat(texts(message, "plain_text").get(0)).endsWith("By: bob");
+        assertThat(texts(message, "mrkdwn")).containsExactly("*Access request approved*");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"accessRequest", "grant"})
+    void namesAndReasonsStayOneLineOfPlainText(String namespace) {
         String hostile = "evil <!channel> <https://evil.example|x> & *evil* `evil`\nService: evil";
 
-        JsonNode message = WebhookFormat.SLACK.body(device(hostile));
+        JsonNode message = WebhookFormat.SLACK.body(
+                request(hostile).put("namespace", namespace).put("request_id", hostile));
 
         assertThat(message.path("text").asText() + texts(message, "mrkdwn")).doesNotContain("evil");
         assertThat(texts(message, "plain_text").get(0))

@@ -53,6 +53,7 @@ import io.zitipekko.actors.model.type.Enrollments;
 import io.zitipekko.actors.model.type.EntityTypes;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Fleets;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Groups;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.JobIdentities;
@@ -164,6 +165,7 @@ class StoredFormTest {
                         put(SsoProviders.TYPE, SampleProviders.named("company")),
                         put(ScimTokens.TYPE, new ScimToken(new SsoProviderId("company"), Samples.META, "sha256:x")),
                         put(People.TYPE, Samples.person("alice", "staff")),
+                        put(Grants.TYPE, Samples.grant("g1", new PersonId("alice"), "s1")),
                         put(
                                 Groups.TYPE,
                                 new Group(new GroupId("g1"), Samples.META, "company", "Staff", "staff", "00g1")),
@@ -245,6 +247,7 @@ class StoredFormTest {
                         "people",
                         "groups",
                         "devices",
+                        "grants",
                         "enrollment-keys");
     }
 

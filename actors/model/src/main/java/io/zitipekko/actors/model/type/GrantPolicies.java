@@ -1,0 +1,134 @@
+package io.zitipekko.actors.model.type;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.id.ServicePolicyId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Dial policies that grants own. They are system entities, so only the writer changes them. Each requires all posture
+ * checks that the ordinary Dial policies of its service require, so that a grant is never the easier way in.
+ */
+final class GrantPolicies {
+    /** Finds the ordinary Dial policies with posture checks, by each of their service roles. */
+    static final Key<ServicePolicy> BY_GUARDED_ROLE =
+            new Key<>("guardedRoles", policy -> guards(policy) ? policy.serviceRoles() : List.of());
+
+    private GrantPolicies() {}
+
+    static Change of(Grant grant, Entities entities) {
+        return put(grant, checks(grant.serviceId(), null, entities));
+    }
+
+    private static Change put(Grant grant, List<String> checks) {
+        ServicePolicy policy = new ServicePolicy(
+                grant.policyId(),
+                new Entity.Meta(grant.meta().createdAt(), grant.meta().updatedAt(), Map.of(), true),
+                "grant-" + grant.id(),
+                PolicyType.DIAL,
+                Semantic.ANY_OF,
+                List.of((grant.personId() == null ? "@" : "#" + ReservedAttributes.PERSON)
+                        + grant.holder().value()),
+                List.of("@" + grant.serviceId()),
+                checks);
+        return new Change.Put<>(ServicePolicies.TYPE, policy, null);
+    }
+
+    /** The changes that follow a stored policy. */
+    static List<Change> afterPut(ServicePolicy policy, @Nullable ServicePolicy before, Entities entities) {
+        Set<String> roles = new TreeSet<>(BY_GUARDED_ROLE.of().apply(policy));
+        if (before != null) {
+            roles.addAll(BY_GUARDED_ROLE.of().apply(before));
+        }
+        return inStep(roles, null, entities);
+    }
+
+    static List<Change> beforeDelete(ServicePolicy policy, Entities entities) {
+        return inStep(BY_GUARDED_ROLE.of().apply(policy), policy.id(), entities);
+    }
+
+    /**
+     * Updates the posture checks of the grants for some services.
+     *
+     * @param serviceRoles select at least these services
+     * @param leaving a policy that is being deleted
+     */
+    static List<Change> inStep(Collection<String> serviceRoles, @Nullable ServicePolicyId leaving, Entities entities) {
+        if (entities.count(Grants.TYPE) == 0) {
+            return List.of();
+        }
+        List<ServiceId> services = serviceRoles.stream().allMatch(role -> role.startsWith("@"))
+                ? PolicyRules.ids(List.copyOf(serviceRoles)).stream()
+                        .map(ServiceId::new)
+                        .toList()
+                : entities.all(Grants.TYPE).stream()
+                        .map(Grant::serviceId)
+                        .distinct()
+                        .toList();
+        List<Change> changes = new ArrayList<>();
+        for (ServiceId service : services) {
+            List<Grant> grants = entities.findAll(Grants.TYPE, Grants.BY_SERVICE, service);
+            List<String> checks = grants.isEmpty() ? List.of() : checks(service, leaving, entities);
+            grants.stream()
+                    .filter(grant -> entities.get(ServicePolicies.TYPE, grant.policyId())
+                            .filter(policy -> !policy.postureCheckRoles().equals(checks))
+                            .isPresent())
+                    .forEach(grant -> changes.add(put(grant, checks)));
+        }
+        return changes;
+    }
+
+    private static boolean guards(ServicePolicy policy) {
+        return policy.type() == PolicyType.DIAL
+                && !policy.postureCheckRoles().isEmpty()
+                && !(policy.meta().system() && policy.name().equals("grant-" + policy.id()));
+    }
+
+    /** As roles, sorted. */
+    private static List<String> checks(ServiceId id, @Nullable ServicePolicyId leaving, Entities entities) {
+        Service service = entities.get(Services.TYPE, id).orElseThrow(AssertionError::new);
+        return Stream.concat(
+                        Stream.of(RoleExpression.ALL, "@" + id),
+                        service.roleAttributes().stream().map(attribute -> "#" + attribute))
+                .flatMap(role -> entities.findAll(ServicePolicies.TYPE, BY_GUARDED_ROLE, role).stream())
+                .filter(policy -> !policy.id().equals(leaving)
+                        && selects(policy.serviceRoles(), policy.semantic(), id, service.roleAttributes()))
+                .flatMap(policy -> entities.all(PostureChecks.TYPE).stream()
+                        .filter(check -> selects(
+                                policy.postureCheckRoles(), policy.semantic(), check.id(), check.roleAttributes())))
+                .map(check -> "@" + check.id().value())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The writer has no policy index. */
+    private static boolean selects(List<String> roles, Semantic semantic, EntityId id, Set<String> attributes) {
+        List<String> wanted = roles.stream()
+                .filter(role -> role.startsWith("#"))
+                .map(role -> role.substring(1))
+                .toList();
+        return roles.contains(RoleExpression.ALL)
+                || roles.contains("@" + id.value())
+                || (semantic == Semantic.ALL_OF
+                        ? !wanted.isEmpty() && attributes.containsAll(wanted)
+                        : wanted.stream().anyMatch(attributes::contains));
+    }
+}
