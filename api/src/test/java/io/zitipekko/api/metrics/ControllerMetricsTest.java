@@ -8,6 +8,7 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -51,6 +52,7 @@ class ControllerMetricsTest {
                         null,
                         null,
                         events,
+                        History.OFF,
                         Clock.systemUTC()),
                 () -> Duration.ofDays(90),
                 () -> Duration.ofDays(900))) {

@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.oidc.OidcServices;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
@@ -19,6 +20,7 @@ import java.time.Clock;
  * @param sessions log-in, sessions and enrollment
  * @param oidc the OpenID provider
  * @param events publishes the controller's events
+ * @param history this controller's own records
  * @param clock the current time
  */
 public record ControllerContext(
@@ -29,4 +31,5 @@ public record ControllerContext(
         SessionServices sessions,
         OidcServices oidc,
         EventBus events,
+        History history,
         Clock clock) {}

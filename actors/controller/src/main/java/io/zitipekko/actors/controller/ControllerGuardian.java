@@ -10,6 +10,7 @@ import io.zitipekko.actors.controller.enrollment.OpenEnrollments;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.Fabric;
 import io.zitipekko.actors.controller.fleet.FleetHost;
+import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
 import io.zitipekko.actors.controller.oidc.OidcServices;
@@ -133,6 +134,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             EventBus events = new EventBus();
             model.subscribe(
                     new ModelAudit(events, clock, cluster, settings.version().version()));
+            History history = History.OFF;
             NetworkKeys keys = new NetworkKeys(signingKeys, model);
             SessionSettings sessionSettings = sessionSettings(keys, model);
             SessionServices sessions = SessionServices.start(system, model, cluster, sessionSettings, events, clock);
@@ -169,7 +171,8 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                     events,
                     clock);
             Running running = new Running(
-                    new ControllerContext(settings, model, cluster, fabric.directory(), sessions, oidc, events, clock),
+                    new ControllerContext(
+                            settings, model, cluster, fabric.directory(), sessions, oidc, events, history, clock),
                     diagnosis,
                     control,
                     watchParts(sessions.identities().supervisor()));

@@ -1,0 +1,23 @@
+package io.zitipekko.actors.controller.history;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The records of one controller. */
+@FunctionalInterface
+public interface History {
+    History OFF = query -> CompletableFuture.failedFuture(
+            new Unavailable("its history is off; set history.enabled to true in its config file"));
+
+    /** Never blocks. Fails with {@link Unavailable}. */
+    CompletionStage<HistoryPage> query(HistoryQuery query);
+
+    /** This controller cannot answer. The message says why, and reads well after the controller's name and a colon. */
+    final class Unavailable extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public Unavailable(String message) {
+            super(message);
+        }
+    }
+}

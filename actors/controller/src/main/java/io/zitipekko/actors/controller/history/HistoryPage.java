@@ -1,0 +1,52 @@
+package io.zitipekko.actors.controller.history;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One controller's answer to a query.
+ *
+ * @param records newest first
+ * @param more whether older records match too
+ * @param gaps the newest hundred that touch the query's time, whatever its cursor. A gap of one device is left out if
+ *     the query asks for another device or person
+ * @param oldest from when on this controller has records; null if it has none
+ */
+public record HistoryPage(List<HistoryRecord> records, boolean more, List<Gap> gaps, @Nullable Instant oldest) {
+
+    public HistoryPage {
+        records = List.copyOf(records);
+        gaps = List.copyOf(gaps);
+    }
+
+    /**
+     * A time for which records are missing, or may be.
+     *
+     * @param device whose records are missing; {@link Named#NONE} if anybody's may be
+     * @param lost number of missing records; 0 if it is unknown
+     */
+    public record Gap(Instant from, Instant to, Cause cause, Named device, long lost) {}
+
+    /** The store keeps the ordinal, so add new ones at the end. */
+    public enum Cause {
+        STOPPED("the controller was stopped, or its history was off"),
+        CRASHED("the controller crashed"),
+        OVERLOAD("events came faster than they could be written"),
+        WRITE_FAILED("the history could not be written"),
+        RATE_LIMIT("too many records in one minute"),
+        SIZE_LIMIT("the history was full, and these records took the most room"),
+        DAMAGED("the history's file was damaged");
+
+        private final String text;
+
+        Cause(String text) {
+            this.text = text;
+        }
+
+        /** For users. */
+        public String text() {
+            return text;
+        }
+    }
+}

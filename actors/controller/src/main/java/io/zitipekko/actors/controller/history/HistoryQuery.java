@@ -1,0 +1,37 @@
+package io.zitipekko.actors.controller.history;
+
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects the records that meet all conditions, newest first. Null or an empty set is no condition.
+ *
+ * <p>A {@link Named} matches a record with that id, or with that name at its time. An empty part matches nothing. So
+ * give only the id to limit people to their own records: names are reused.
+ *
+ * @param since earliest start, inclusive
+ * @param until latest start, exclusive
+ * @param before the cursor: only records with a smaller position
+ * @param limit at most {@link #MAX_LIMIT}, which 0 stands for too
+ */
+@RecordBuilder
+public record HistoryQuery(
+        @Nullable Named person,
+        @Nullable Named device,
+        @Nullable Named service,
+        Set<HistoryRecord.Kind> kinds,
+        Set<HistoryRecord.Result> results,
+        @Nullable Instant since,
+        @Nullable Instant until,
+        @Nullable Long before,
+        int limit) {
+    public static final int MAX_LIMIT = 1000;
+
+    public HistoryQuery {
+        kinds = kinds == null ? Set.of() : Set.copyOf(kinds);
+        results = results == null ? Set.of() : Set.copyOf(results);
+        limit = limit <= 0 ? MAX_LIMIT : Math.min(limit, MAX_LIMIT);
+    }
+}
