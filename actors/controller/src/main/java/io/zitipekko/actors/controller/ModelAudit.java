@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
 import io.zitipekko.actors.controller.event.access.GrantEvent;
@@ -12,6 +13,7 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.ApiSession;
 import io.zitipekko.actors.model.entity.ApiSessionCertificate;
 import io.zitipekko.actors.model.entity.Entity;
@@ -19,6 +21,7 @@ import io.zitipekko.actors.model.entity.PostureData;
 import io.zitipekko.actors.model.entity.Session;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.AccessRequests;
 import io.zitipekko.actors.model.type.Devices;
 import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
@@ -68,6 +71,9 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
             if (change.type() == Grants.TYPE && origin.leads()) {
                 grant(commit, change.id(), what);
             }
+            if (change.type() == AccessRequests.TYPE && origin.leads()) {
+                request(commit, change.id(), what);
+            }
             configured.add(change.type().name());
             events.publish(new EntityChangeEvent(
                     clock.instant(),
@@ -113,6 +119,25 @@ record ModelAudit(EventBus events, InstantSource clock, ControllerCluster cluste
                         Grants.holderName(view, grant),
                         Grants.serviceName(view, grant),
                         author)));
+    }
+
+    private void request(Model.Commit commit, EntityId id, String what) {
+        boolean deleted = what.equals("deleted");
+        ModelView view = deleted ? commit.before() : commit.after();
+        view.get(AccessRequests.TYPE, id)
+                .filter(request -> !deleted || request.status() == AccessRequest.Status.PENDING)
+                .ifPresent(request -> events.publish(new AccessRequestEvent(
+                        clock.instant(),
+                        switch (what) {
+                            case "created" -> "requested";
+                            case "updated" -> request.status().word();
+                            default -> what;
+                        },
+                        request,
+                        AccessRequests.personName(view, request),
+                        AccessRequests.identityName(view, request),
+                        AccessRequests.serviceName(view, request),
+                        commit.changeSet().author())));
     }
 
     private void device(Model.Commit commit, IdentityId id, String what) {

@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.MemoryCluster;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
 import io.zitipekko.actors.controller.event.access.GrantEvent;
@@ -14,17 +15,23 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.DeviceState;
 import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.AccessRequests;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Devices;
 import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.People;
 import io.zitipekko.actors.model.type.PostureAnswers;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +103,32 @@ class ModelAuditTest {
         assertThat(grants)
                 .containsExactly(
                         "created ann db", "created ann db", "extended ann db", "expired ann db", "ended ann db");
+    }
+
+    @Test
+    void aRequestHasOneEventWhenItIsMadeAndOneWhenItEnds() {
+        List<String> requests = new ArrayList<>();
+        EventBus events = new EventBus();
+        model.subscribe(new ModelAudit(events, Clock.systemUTC(), ControllerCluster.alone("ctrl1"), "v1"));
+        events.subscribe(
+                AccessRequestEvent.class,
+                event -> requests.add(event.eventType() + " " + event.identityName() + " " + event.serviceName()));
+        Identity ann = Samples.identity("i1", "ann", new String[0]);
+        Instant later = Samples.THEN.plus(AccessRequests.PENDING_FOR);
+        change(
+                Samples.put(ann),
+                Samples.put(Samples.service("s1", "db", List.of())),
+                Samples.put(RequestPolicies.TYPE, Samples.requestPolicy("p1", "#all", "#all", "#all")));
+
+        change(AccessRequests.ask(
+                model.view(), new AccessRequestId("r1"), ann, "db", Duration.ofHours(1), "why", Samples.THEN));
+        change(AccessRequests.due(model.view(), later).toArray(Change[]::new));
+        change(AccessRequests.ask(
+                model.view(), new AccessRequestId("r2"), ann, "db", Duration.ofHours(1), "why", later));
+        change(Samples.delete(Services.TYPE, "s1"));
+
+        assertThat(requests)
+                .containsExactly("requested ann db", "expired ann db", "requested ann db", "deleted ann db");
     }
 
     @Test

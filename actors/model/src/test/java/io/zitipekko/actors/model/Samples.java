@@ -35,6 +35,7 @@ import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.PostureData;
 import io.zitipekko.actors.model.entity.Precedence;
 import io.zitipekko.actors.model.entity.RemovedController;
+import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
@@ -62,6 +63,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.MfaId;
 import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.PostureCheckId;
+import io.zitipekko.actors.model.id.RequestPolicyId;
 import io.zitipekko.actors.model.id.RevocationId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceEdgeRouterPolicyId;
@@ -577,6 +579,18 @@ public final class Samples {
                 "admin",
                 "Default Admin",
                 null);
+    }
+
+    /** For up to 8 hours. */
+    public static RequestPolicy requestPolicy(String id, String services, String requesters, String approvers) {
+        return new RequestPolicy(
+                new RequestPolicyId(id),
+                META,
+                id,
+                List.of(services),
+                List.of(requesters),
+                List.of(approvers),
+                8 * 3600);
     }
 
     public static RemovedController removedController(String id) {

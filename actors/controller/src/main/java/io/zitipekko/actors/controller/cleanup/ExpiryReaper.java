@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.cleanup;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.type.AccessRequests;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.JobIdentities;
 import io.zitipekko.actors.model.type.SpentTokens;
@@ -71,6 +72,11 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
                 (view, now) -> view.all(JobIdentities.TYPE).stream()
                         .filter(job -> !job.expiresAt().isAfter(now))
                         .map(job -> new Change.Delete(Identities.TYPE, job.id())));
+    }
+
+    /** Stores that pending access requests have expired, and later deletes them like the decided ones. */
+    public static Behavior<Command> ofRequests(Model model, InstantSource clock) {
+        return create(model, clock, "access requests", Duration.ofMinutes(1), AccessRequests::due);
     }
 
     private static Behavior<Command> create(

@@ -158,6 +158,8 @@ public record SessionServices(
                                 ExpiryReaper.ofJobs(model, clock),
                                 "spent-tokens",
                                 ExpiryReaper.ofSpentTokens(model, clock),
+                                "requests",
+                                ExpiryReaper.ofRequests(model, clock),
                                 "orphans",
                                 OrphanReaper.create(model))),
                 "ziti-leader-work",

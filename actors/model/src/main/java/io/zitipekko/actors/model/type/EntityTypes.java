@@ -28,6 +28,8 @@ public final class EntityTypes {
             Devices.TYPE,
             Services.TYPE,
             Grants.TYPE,
+            RequestPolicies.TYPE,
+            AccessRequests.TYPE,
             Fleets.TYPE,
             EdgeRouters.TYPE,
             PostureChecks.TYPE,

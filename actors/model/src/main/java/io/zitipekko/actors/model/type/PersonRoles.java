@@ -3,6 +3,7 @@ package io.zitipekko.actors.model.type;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
+import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.PersonId;
@@ -39,6 +40,12 @@ final class PersonRoles {
             List<String> rest = without(policy.identityRoles(), policy.semantic(), person);
             changes.add(new Change.Put<>(
                     EdgeRouterPolicies.TYPE, EdgeRouterPolicies.with(policy, rest, policy.edgeRouterRoles()), policy));
+        }
+        for (RequestPolicy policy : entities.findAll(RequestPolicies.TYPE, RequestPolicies.BY_PERSON, person)) {
+            changes.add(new Change.Put<>(
+                    RequestPolicies.TYPE,
+                    RequestPolicies.withIdentityRoles(policy, roles -> without(roles, Semantic.ANY_OF, person)),
+                    policy));
         }
         return changes;
     }

@@ -11,6 +11,7 @@ import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.EntityCountEvent;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.access.ApiSessionEvent;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.access.ConnectEvent;
@@ -27,6 +28,7 @@ import io.zitipekko.actors.controller.event.fabric.ServiceEvent;
 import io.zitipekko.actors.controller.event.fabric.TerminatorEvent;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Terminator;
@@ -115,6 +117,27 @@ record EventJson(String nodeId) {
                 .put("author", event.author().name());
     }
 
+    private static void request(ObjectNode json, AccessRequestEvent event) {
+        AccessRequest request = event.request();
+        json.put("request_id", request.id().value())
+                .put("person_id", Objects.toString(request.personId(), ""))
+                .put("person_name", event.personName())
+                .put("identity_id", request.identityId().value())
+                .put("identity_name", event.identityName())
+                .put("service_id", request.serviceId().value())
+                .put("service_name", event.serviceName())
+                .put("duration_seconds", request.durationSeconds())
+                .put("reason", request.reason());
+        AccessRequest.Decision decision = request.decision();
+        if (decision != null) {
+            json.put("decider_person_id", Objects.toString(decision.personId(), ""))
+                    .put("decider_person_name", decision.personName())
+                    .put("decider_identity_id", Objects.toString(decision.identityId(), ""))
+                    .put("decider_identity_name", decision.identityName())
+                    .put("comment", decision.comment());
+        }
+    }
+
     private static void details(ObjectNode json, Event event) {
         if (event instanceof AccessRefused refused) {
             json.put("subject", refused.subject())
@@ -175,6 +198,8 @@ record EventJson(String nodeId) {
                     .put("remote_address", change.remoteAddress());
         } else if (event instanceof GrantEvent change) {
             grant(json, change);
+        } else if (event instanceof AccessRequestEvent change) {
+            request(json, change);
         } else if (event instanceof SdkEvent sdk) {
             json.put("identity_id", sdk.identityId().value());
         } else if (event instanceof ConnectEvent connect) {

@@ -76,6 +76,7 @@ public record EventSubscription(
             "usage",
             "device",
             "grant",
+            "accessRequest",
             "accessRefused");
 
     /** The name of routers in earlier releases. It works on, so that no audit loses them. */

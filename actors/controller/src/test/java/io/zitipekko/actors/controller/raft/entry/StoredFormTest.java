@@ -13,6 +13,7 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.SampleRules;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.DeviceState;
@@ -30,6 +31,7 @@ import io.zitipekko.actors.model.entity.RouterExclusion;
 import io.zitipekko.actors.model.entity.ScimToken;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.GroupId;
@@ -40,7 +42,9 @@ import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RetiredKeyId;
 import io.zitipekko.actors.model.id.RouterExclusionId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.SsoProviderId;
+import io.zitipekko.actors.model.type.AccessRequests;
 import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
@@ -63,6 +67,7 @@ import io.zitipekko.actors.model.type.OwnEnds;
 import io.zitipekko.actors.model.type.People;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.RemovedControllers;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.RetiredKeys;
 import io.zitipekko.actors.model.type.RetiredRouters;
 import io.zitipekko.actors.model.type.Revocations;
@@ -166,6 +171,21 @@ class StoredFormTest {
                         put(ScimTokens.TYPE, new ScimToken(new SsoProviderId("company"), Samples.META, "sha256:x")),
                         put(People.TYPE, Samples.person("alice", "staff")),
                         put(Grants.TYPE, Samples.grant("g1", new PersonId("alice"), "s1")),
+                        put(RequestPolicies.TYPE, Samples.requestPolicy("rp1", "@s1", "@i1", "#leads")),
+                        put(
+                                AccessRequests.TYPE,
+                                new AccessRequest(
+                                        new AccessRequestId("ar1"),
+                                        Samples.META,
+                                        new IdentityId("i1"),
+                                        new PersonId("alice"),
+                                        true,
+                                        new ServiceId("s1"),
+                                        7200,
+                                        "incident 412",
+                                        Instant.EPOCH,
+                                        AccessRequest.Status.DENIED,
+                                        new AccessRequest.Decision(new PersonId("bob"), "bob", null, "", "not now"))),
                         put(
                                 Groups.TYPE,
                                 new Group(new GroupId("g1"), Samples.META, "company", "Staff", "staff", "00g1")),
@@ -248,6 +268,8 @@ class StoredFormTest {
                         "groups",
                         "devices",
                         "grants",
+                        "request-policies",
+                        "access-requests",
                         "enrollment-keys");
     }
 

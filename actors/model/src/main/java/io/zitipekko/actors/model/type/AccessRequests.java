@@ -1,0 +1,202 @@
+package io.zitipekko.actors.model.type;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.Reference;
+import io.zitipekko.actors.model.entity.AccessRequest;
+import io.zitipekko.actors.model.entity.AccessRequest.Status;
+import io.zitipekko.actors.model.entity.Entity.Meta;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.AccessRequestId;
+import io.zitipekko.actors.model.id.GrantId;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The entity type of access requests, and the changes that make and decide one. OpenZiti has none. */
+public final class AccessRequests {
+    /** How long a request waits for a decision. */
+    public static final Duration PENDING_FOR = Duration.ofHours(24);
+
+    /** How long its requester can then look up the outcome. */
+    public static final Duration KEPT_FOR = Duration.ofHours(24);
+
+    public static final int MAX_PENDING_PER_REQUESTER = 10;
+
+    /** With the decided ones, so that nobody floods the approvers by asking and withdrawing. */
+    public static final int MAX_PER_REQUESTER = 50;
+
+    public static final int MAX = 10_000;
+
+    static final Key<AccessRequest> BY_REQUESTER =
+            new Key<>("requester", request -> List.of(request.requester().value()));
+
+    private static final Key<AccessRequest> BY_STATUS =
+            new Key<>("status", request -> List.of(request.status().name()));
+
+    private static final Comparator<AccessRequest> OLDEST_FIRST =
+            Comparator.comparing(request -> request.meta().createdAt());
+
+    public static final EntityType<AccessRequest> TYPE = EntityType.named(
+                    "access-requests", AccessRequest.class, AccessRequestId::new)
+            .key(BY_REQUESTER)
+            .key(BY_STATUS)
+            .reference(Reference.<AccessRequest>cascade(
+                    new Key<>(
+                            "identityId",
+                            request -> List.of(request.identityId().value())),
+                    () -> Identities.TYPE))
+            .reference(Reference.<AccessRequest>cascade(
+                    new Key<>(
+                            "serviceId", request -> List.of(request.serviceId().value())),
+                    () -> Services.TYPE))
+            .rules(new RequestRules())
+            .since(CapabilityLevel.GRANTS)
+            .build();
+
+    private AccessRequests() {}
+
+    /**
+     * A new request, for the writer to check.
+     *
+     * @param service its name or id
+     * @throws io.zitipekko.actors.model.ModelException if the identity may not ask for such a service
+     */
+    public static Change.Put<AccessRequest> ask(
+            Entities entities,
+            AccessRequestId id,
+            Identity identity,
+            String service,
+            Duration duration,
+            String reason,
+            Instant now) {
+        Service wanted = RequestRules.askable(entities, identity, service);
+        Optional<Person> person = Devices.owner(entities, identity.id());
+        AccessRequest request = new AccessRequest(
+                id,
+                Meta.created(now, Map.of()),
+                identity.id(),
+                person.map(Person::id).orElse(null),
+                person.isPresent(),
+                wanted.id(),
+                duration.toSeconds(),
+                reason,
+                now.plus(PENDING_FOR),
+                Status.PENDING,
+                null);
+        // A right of one device must not spread to the person's other devices.
+        boolean forPerson = request.forPerson()
+                && !RequestRules.allowing(entities, request, now).isEmpty();
+        return new Change.Put<>(TYPE, request.withForPerson(forPerson), null);
+    }
+
+    /** Oldest first. */
+    public static List<AccessRequest> pending(Entities entities, Instant now) {
+        return entities.findAll(TYPE, BY_STATUS, Status.PENDING.name()).stream()
+                .filter(request -> request.status(now) == Status.PENDING)
+                .sorted(OLDEST_FIRST)
+                .toList();
+    }
+
+    /** The pending requests that they may approve or deny, oldest first. */
+    public static List<AccessRequest> decidable(Entities entities, Decider decider, Instant now) {
+        return pending(entities, now).stream()
+                .filter(request -> RequestRules.mayDecide(entities, request, decider, now))
+                .toList();
+    }
+
+    /** Their own requests from all their devices, oldest first. */
+    public static List<AccessRequest> madeBy(Entities entities, Decider requester) {
+        return entities.findAll(TYPE, BY_REQUESTER, requester.id()).stream()
+                .filter(requester::made)
+                .sorted(OLDEST_FIRST)
+                .toList();
+    }
+
+    /**
+     * The changes that approve a request and create its grant, which gets the same id.
+     *
+     * @param comment may be empty
+     * @throws io.zitipekko.actors.model.ModelException if they may not. The writer checks this again
+     */
+    public static List<Change> approve(
+            Entities entities, AccessRequestId id, Decider decider, String comment, Instant now) {
+        AccessRequest request = RequestRules.visible(entities, id, decider, now);
+        List<Change> changes = new ArrayList<>();
+        changes.add(decided(entities, request, Status.APPROVED, decider, comment, now));
+        changes.addAll(Grants.create(new Grant(
+                new GrantId(id.value()),
+                Meta.created(now, Map.of()),
+                request.forPerson() ? request.personId() : null,
+                request.forPerson() ? null : request.identityId(),
+                request.serviceId(),
+                now.plusSeconds(request.durationSeconds()),
+                request.reason(),
+                decider.id().value(),
+                decider.decision(comment).deciderName(),
+                id.value())));
+        return changes;
+    }
+
+    /** Like {@link #approve}. Whoever denies their own request withdraws it. */
+    public static List<Change> deny(
+            Entities entities, AccessRequestId id, Decider decider, String comment, Instant now) {
+        AccessRequest request = RequestRules.visible(entities, id, decider, now);
+        Status status = decider.made(request) ? Status.WITHDRAWN : Status.DENIED;
+        return List.of(decided(entities, request, status, decider, comment, now));
+    }
+
+    private static Change decided(
+            Entities entities, AccessRequest request, Status status, Decider decider, String comment, Instant now) {
+        AccessRequest after = ended(request, status, now).withDecision(decider.decision(comment));
+        RequestRules.checkEnd(request, after, entities);
+        return new Change.Put<>(TYPE, after, request);
+    }
+
+    private static AccessRequest ended(AccessRequest request, Status status, Instant now) {
+        return request.withMeta(request.meta().touched(now)).withStatus(status);
+    }
+
+    /** The changes that time has made due: pending requests expire, and the others are deleted. */
+    public static Stream<Change> due(Entities entities, Instant now) {
+        return entities.all(TYPE).stream().<Change>mapMulti((request, changes) -> {
+            if (request.status(now) != request.status()) {
+                changes.accept(new Change.Put<>(TYPE, ended(request, Status.EXPIRED, now), request));
+            } else if (request.status() != Status.PENDING
+                    && !now.isBefore(request.meta().updatedAt().plus(KEPT_FOR))) {
+                changes.accept(new Change.Delete(TYPE, request.id()));
+            }
+        });
+    }
+
+    /** Empty if the identity that asked is no device. */
+    public static String personName(Entities entities, AccessRequest request) {
+        return Optional.ofNullable(request.personId())
+                .flatMap(id -> entities.get(People.TYPE, id))
+                .map(Person::name)
+                .orElse("");
+    }
+
+    public static String identityName(Entities entities, AccessRequest request) {
+        return entities.get(Identities.TYPE, request.identityId())
+                .map(Identity::name)
+                .orElse(request.identityId().value());
+    }
+
+    public static String serviceName(Entities entities, AccessRequest request) {
+        return entities.get(Services.TYPE, request.serviceId())
+                .map(Service::name)
+                .orElse(request.serviceId().value());
+    }
+}

@@ -1,0 +1,126 @@
+package io.zitipekko.actors.model.type;
+
+import io.zitipekko.actors.model.Entities;
+import io.zitipekko.actors.model.EntityType;
+import io.zitipekko.actors.model.EntityType.Key;
+import io.zitipekko.actors.model.Reference;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.RequestPolicy;
+import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.RequestPolicyId;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The entity type of request policies, and whom they select. OpenZiti has none. */
+public final class RequestPolicies {
+    public static final Key<RequestPolicy> BY_NAME = new Key<>("name", policy -> FieldRules.optional(policy.name()));
+
+    static final Key<RequestPolicy> BY_PERSON = new Key<>("person", policy -> PersonRoles.ids(identityRoles(policy)));
+
+    private static final Key<RequestPolicy> BY_SERVICE_ROLE = new Key<>("serviceRole", RequestPolicy::serviceRoles);
+
+    public static final EntityType<RequestPolicy> TYPE = EntityType.named(
+                    "request-policies", RequestPolicy.class, RequestPolicyId::new)
+            .unique(BY_NAME)
+            .key(BY_PERSON)
+            .key(BY_SERVICE_ROLE)
+            .reference(Reference.<RequestPolicy>clean(
+                            new Key<>("serviceRoles", policy -> PolicyRules.ids(policy.serviceRoles())),
+                            () -> Services.TYPE,
+                            (policy, id) -> policy.withServiceRoles(PolicyRules.without(policy.serviceRoles(), id)))
+                    .missingIsInvalid())
+            .reference(Reference.<RequestPolicy>clean(
+                            new Key<>("requesterRoles", policy -> PolicyRules.ids(policy.requesterRoles())),
+                            () -> Identities.TYPE,
+                            (policy, id) -> policy.withRequesterRoles(PolicyRules.without(policy.requesterRoles(), id)))
+                    .missingIsInvalid())
+            .reference(Reference.<RequestPolicy>clean(
+                            new Key<>("approverRoles", policy -> PolicyRules.ids(policy.approverRoles())),
+                            () -> Identities.TYPE,
+                            (policy, id) -> policy.withApproverRoles(PolicyRules.without(policy.approverRoles(), id)))
+                    .missingIsInvalid())
+            .sized("serviceRoles", policy -> policy.serviceRoles().size())
+            .sized("requesterRoles", policy -> policy.requesterRoles().size())
+            .sized("approverRoles", policy -> policy.approverRoles().size())
+            .rules(RequestPolicies::check)
+            .since(CapabilityLevel.GRANTS)
+            .build();
+
+    private RequestPolicies() {}
+
+    /** The policies that select a service. */
+    public static List<RequestPolicy> of(Entities entities, Service service) {
+        if (service.fabricOnly() || entities.count(TYPE) == 0) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.of(RoleExpression.ALL, "@" + service.id()),
+                        service.roleAttributes().stream().map(attribute -> "#" + attribute))
+                .flatMap(role -> entities.findAll(TYPE, BY_SERVICE_ROLE, role).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** For how long at most the identity may ask for the service. Empty if it may not. */
+    public static Optional<Duration> longest(Entities entities, Identity identity, Service service) {
+        return of(entities, service).stream()
+                .filter(policy -> selects(policy.requesterRoles(), identity))
+                .map(policy -> Duration.ofSeconds(policy.maxDurationSeconds()))
+                .max(Duration::compareTo);
+    }
+
+    /** Whether any policy names them as an approver. */
+    public static boolean hasApprover(Entities entities, Decider decider) {
+        return entities.all(TYPE).stream().anyMatch(decider::approvesFor);
+    }
+
+    /** Never a router's identity: whoever steals a router would otherwise be among {@code #all}. */
+    static boolean selects(List<String> roles, Identity identity) {
+        return identity.type().equals(Identities.TYPE_DEFAULT)
+                && (roles.contains("@" + identity.id()) || selects(roles, identity.roleAttributes()));
+    }
+
+    /** Whether the roles select each device that the person may ever have. */
+    static boolean selects(List<String> roles, Person person) {
+        return selects(roles, ReservedAttributes.of(person));
+    }
+
+    private static boolean selects(List<String> roles, Set<String> attributes) {
+        return roles.stream()
+                .anyMatch(role -> role.equals(RoleExpression.ALL)
+                        || (role.startsWith("#") && attributes.contains(role.substring(1))));
+    }
+
+    static RequestPolicy withIdentityRoles(RequestPolicy policy, UnaryOperator<List<String>> change) {
+        return policy.withRequesterRoles(change.apply(policy.requesterRoles()))
+                .withApproverRoles(change.apply(policy.approverRoles()));
+    }
+
+    private static List<String> identityRoles(RequestPolicy policy) {
+        return Stream.concat(policy.requesterRoles().stream(), policy.approverRoles().stream())
+                .distinct()
+                .toList();
+    }
+
+    private static void check(RequestPolicy policy, @Nullable RequestPolicy before, Entities entities) {
+        FieldRules.name(policy.name());
+        PolicyRules.checkRoles("serviceRoles", policy.serviceRoles());
+        PolicyRules.checkServices(policy.serviceRoles(), entities);
+        PolicyRules.checkRoles("requesterRoles", policy.requesterRoles());
+        PolicyRules.checkRoles("approverRoles", policy.approverRoles());
+        if (policy.maxDurationSeconds() < 1 || policy.maxDurationSeconds() > Grants.LONGEST.toSeconds()) {
+            throw FieldRules.invalid(
+                    "maxDuration",
+                    policy.maxDurationSeconds() + "s",
+                    "expected a second to " + Grants.LONGEST.toDays() + " days");
+        }
+    }
+}

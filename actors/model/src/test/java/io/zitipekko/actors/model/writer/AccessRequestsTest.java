@@ -1,0 +1,278 @@
+package io.zitipekko.actors.model.writer;
+
+import static io.zitipekko.actors.model.Samples.THEN;
+import static io.zitipekko.actors.model.Samples.delete;
+import static io.zitipekko.actors.model.Samples.put;
+import static io.zitipekko.actors.model.Samples.replace;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.AccessRequest;
+import io.zitipekko.actors.model.entity.AccessRequest.Status;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.RequestPolicy;
+import io.zitipekko.actors.model.id.AccessRequestId;
+import io.zitipekko.actors.model.id.GrantId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.AccessRequests;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Decider;
+import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.actors.model.type.Grants;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.People;
+import io.zitipekko.actors.model.type.RequestPolicies;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class AccessRequestsTest {
+    private static final Person ALICE = Samples.person("alice", "staff", "leads");
+    private static final Person BOB = Samples.person("bob", "leads");
+    private static final RequestPolicy POLICY = Samples.requestPolicy("p1", "#prod", "#group:staff", "#group:leads");
+    private static final AccessRequestId R1 = new AccessRequestId("r1");
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final InMemoryModel model = InMemoryModel.create();
+    private Instant now = THEN;
+
+    @BeforeEach
+    void alicesRequest() {
+        commit(
+                put(People.TYPE, ALICE),
+                put(People.TYPE, BOB),
+                put(Samples.identity("eve")),
+                put(Samples.administrator("root")),
+                put(Samples.service("db", "prod")),
+                put(Samples.service("web")),
+                put(RequestPolicies.TYPE, POLICY));
+        commit(Devices.create(ALICE, new IdentityId("laptop"), "laptop", AuthPolicies.DEFAULT, null, THEN));
+        commit(Devices.create(ALICE, new IdentityId("phone"), "phone", AuthPolicies.DEFAULT, null, THEN));
+        commit(Devices.create(BOB, new IdentityId("bobs"), "", AuthPolicies.DEFAULT, null, THEN));
+        commit(ask("r1", "laptop", "db", HOUR));
+    }
+
+    @Test
+    void anApprovalGivesThePersonAGrantThatStartsThen() {
+        now = THEN.plusSeconds(600);
+        assertThat(decidable(as("bobs"))).containsExactly("r1");
+        assertThat(decidable(Decider.of(BOB))).containsExactly("r1");
+
+        commit(approval("r1", Decider.of(BOB)));
+
+        Grant grant = model.view().get(Grants.TYPE, new GrantId("r1")).orElseThrow();
+        assertThat(grant.expiresAt()).isEqualTo(now.plus(HOUR));
+        assertThat(grant.grantedBy()).isEqualTo("bob");
+        assertThat(model.view().policies().services(new IdentityId("phone"))).containsExactly(new ServiceId("db"));
+        assertThat(decidable(as("bobs"))).isEmpty();
+        assertThatThrownBy(() -> approval("r1", as("root"))).hasMessageContaining("already approved by bob");
+    }
+
+    @Test
+    void nobodyApprovesTheirOwnRequestFromAnyDevice() {
+        commit(replace(Identities.TYPE, identity("phone"), identity("phone").withAdmin(true)));
+
+        for (Decider alice : List.of(as("laptop"), as("phone"), Decider.of(ALICE))) {
+            assertThat(decidable(alice)).isEmpty();
+            assertThatThrownBy(() -> approval("r1", alice)).hasMessageContaining("is your own");
+        }
+        commit(AccessRequests.deny(model.view(), R1, as("phone"), "", now));
+        assertThat(request().status()).isEqualTo(Status.WITHDRAWN);
+    }
+
+    @Test
+    void anIdentityWithoutAPersonCannotApproveItselfEither() {
+        commit(put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "#all", "#all")));
+        commit(ask("r2", "eve", "web", HOUR));
+
+        assertThatThrownBy(() -> approval("r2", as("eve"))).hasMessageContaining("is your own");
+    }
+
+    @Test
+    void theRightOfOneDeviceDoesNotSpreadToItsPerson() {
+        commit(put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "@laptop", "@eve")));
+        commit(ask("r2", "laptop", "web", HOUR));
+
+        commit(approval("r2", as("eve")));
+
+        assertThat(model.view().policies().services(new IdentityId("laptop"))).containsExactly(new ServiceId("web"));
+        assertThat(model.view().policies().services(new IdentityId("phone"))).isEmpty();
+    }
+
+    @Test
+    void strangersLearnNothingOfServicesOrRequests() {
+        for (String service : List.of("db", "missing")) {
+            assertThatThrownBy(() -> ask("r2", "eve", service, HOUR))
+                    .hasMessageContaining("may not ask for a service named '" + service + "'");
+        }
+        for (String id : List.of("r1", "missing")) {
+            assertThatThrownBy(() -> approval(id, as("eve")))
+                    .hasMessage("there is no request '" + id + "' that you may decide");
+        }
+        assertThatThrownBy(() -> AccessRequests.deny(model.view(), R1, as("eve"), "", now))
+                .hasMessageContaining("no request");
+    }
+
+    @Test
+    void aRouterNeitherAsksNorApproves() {
+        commit(
+                put(Samples.router("router", true)),
+                replace(
+                        RequestPolicies.TYPE,
+                        POLICY,
+                        POLICY.withRequesterRoles(List.of("#all")).withApproverRoles(List.of("#all"))));
+
+        assertThat(decidable(as("eve"))).containsExactly("r1");
+        assertThat(decidable(as("router"))).isEmpty();
+        assertThatThrownBy(() -> ask("r2", "router", "db", HOUR)).hasMessageContaining("may not ask");
+    }
+
+    @Test
+    void anApproverOfShortRequestsCannotApproveALongOne() {
+        commit(put(
+                RequestPolicies.TYPE,
+                Samples.requestPolicy("p2", "@db", "#all", "@eve").withMaxDurationSeconds(60)));
+
+        assertThat(decidable(as("eve"))).isEmpty();
+    }
+
+    @Test
+    void theWriterChecksAllRightsAgainAtTheApproval() {
+        List<Change> byBob = approval("r1", as("bobs"));
+        List<Change> byRoot = approval("r1", as("root"));
+
+        for (Change loss : List.of(
+                replace(People.TYPE, BOB, BOB.withLoginGroups(Set.of())),
+                replace(People.TYPE, BOB, BOB.withActive(false)),
+                delete(Identities.TYPE, "bobs"))) {
+            refusedAfter(loss, byBob, "no request 'r1' that you may decide");
+        }
+        for (Change loss : List.of(
+                replace(People.TYPE, ALICE, ALICE.withLoginGroups(Set.of())),
+                replace(Identities.TYPE, identity("laptop"), identity("laptop").withDisabled(THEN, null)),
+                replace(RequestPolicies.TYPE, POLICY, POLICY.withMaxDurationSeconds(60)),
+                delete(RequestPolicies.TYPE, "p1"))) {
+            refusedAfter(loss, byBob, "no request 'r1' that you may decide");
+            refusedAfter(loss, byRoot, "may no longer ask");
+        }
+        commit(AccessRequests.deny(model.view(), R1, as("root"), "not now", now));
+        assertThatThrownBy(() -> commit(byBob)).hasMessageContaining("concurrently");
+        assertThat(model.view().all(Grants.TYPE)).isEmpty();
+    }
+
+    @Test
+    void aRequestExpiresAfterADayAndIsDeletedAfterAnother() {
+        now = THEN.plus(AccessRequests.PENDING_FOR).minusSeconds(1);
+        assertThat(AccessRequests.due(model.view(), now)).isEmpty();
+
+        now = now.plusSeconds(1);
+        assertThat(decidable(as("bobs"))).isEmpty();
+        assertThatThrownBy(() -> approval("r1", as("bobs"))).hasMessageContaining("has expired");
+        commit(AccessRequests.due(model.view(), now).toList());
+        assertThat(request().status()).isEqualTo(Status.EXPIRED);
+        assertThat(AccessRequests.due(model.view(), now)).isEmpty();
+
+        commit(AccessRequests.due(model.view(), now.plus(AccessRequests.KEPT_FOR))
+                .toList());
+        assertThat(model.view().all(AccessRequests.TYPE)).isEmpty();
+    }
+
+    @Test
+    void refusesWhatExceedsAPersonsLimits() {
+        assertThatThrownBy(() -> commit(ask("r2", "phone", "db", HOUR.multipliedBy(9))))
+                .hasMessageContaining("duration '9h': expected 1s to 8h");
+        assertThatThrownBy(() -> commit(ask("r2", "phone", "db", Duration.ZERO)))
+                .hasMessageContaining("expected 1s to 8h");
+        assertThatThrownBy(() -> commit(ask("r2", "phone", "db", HOUR))).hasMessageContaining("r1 for this service");
+
+        for (int n = 1; n <= AccessRequests.MAX_PENDING_PER_REQUESTER; n++) {
+            commit(put(Samples.service("s" + n, "prod")));
+        }
+        for (int n = 1; n < AccessRequests.MAX_PENDING_PER_REQUESTER; n++) {
+            commit(ask("p" + n, "phone", "s" + n, HOUR));
+        }
+        assertThatThrownBy(() -> commit(ask("r2", "laptop", "s10", HOUR))).hasMessageContaining("10 pending");
+
+        commit(AccessRequests.deny(model.view(), R1, as("laptop"), "", now));
+        for (int n = AccessRequests.MAX_PENDING_PER_REQUESTER; n < AccessRequests.MAX_PER_REQUESTER; n++) {
+            commit(ask("w" + n, "laptop", "db", HOUR));
+            commit(AccessRequests.deny(model.view(), new AccessRequestId("w" + n), as("laptop"), "", now));
+        }
+        assertThatThrownBy(() -> commit(ask("r2", "phone", "db", HOUR))).hasMessageContaining("50 requests lately");
+    }
+
+    @Test
+    void theNetworkHasALimitToo() {
+        commit(put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "#all", "#all")));
+        commit(IntStream.range(1, AccessRequests.MAX)
+                .mapToObj(n -> put(Samples.identity("i" + n)))
+                .toList());
+        commit(IntStream.range(1, AccessRequests.MAX)
+                .mapToObj(n -> ask("n" + n, "i" + n, "web", HOUR))
+                .toList());
+
+        assertThatThrownBy(() -> commit(ask("r2", "eve", "web", HOUR))).hasMessageContaining("has 10000 requests");
+    }
+
+    @Test
+    void aDeletedPersonLeavesNoRequestAndNoRole() {
+        commit(put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "@laptop", "#person:alice")));
+
+        commit(delete(People.TYPE, "alice"));
+
+        assertThat(model.view().all(AccessRequests.TYPE)).isEmpty();
+        RequestPolicy left = model.view()
+                .find(RequestPolicies.TYPE, RequestPolicies.BY_NAME, "p2")
+                .orElseThrow();
+        assertThat(left.requesterRoles()).isEmpty();
+        assertThat(left.approverRoles()).isEmpty();
+    }
+
+    private void refusedAfter(Change loss, List<Change> approval, String text) {
+        assertThatThrownBy(() -> commit(loss, approval.get(0), approval.get(1))).hasMessageContaining(text);
+    }
+
+    private Change ask(String id, String identity, String service, Duration duration) {
+        return AccessRequests.ask(
+                model.view(), new AccessRequestId(id), identity(identity), service, duration, "incident 412", now);
+    }
+
+    private List<Change> approval(String id, Decider decider) {
+        return AccessRequests.approve(model.view(), new AccessRequestId(id), decider, "", now);
+    }
+
+    private List<String> decidable(Decider decider) {
+        return AccessRequests.decidable(model.view(), decider, now).stream()
+                .map(request -> request.id().value())
+                .toList();
+    }
+
+    private AccessRequest request() {
+        return model.view().get(AccessRequests.TYPE, R1).orElseThrow();
+    }
+
+    private Decider as(String identity) {
+        return Decider.of(model.view(), identity(identity));
+    }
+
+    private Identity identity(String id) {
+        return model.view().get(Identities.TYPE, new IdentityId(id)).orElseThrow();
+    }
+
+    private void commit(List<Change> changes) {
+        commit(changes.toArray(Change[]::new));
+    }
+
+    private void commit(Change... changes) {
+        model.propose(Samples.proposal(changes)).toCompletableFuture().join();
+    }
+}
