@@ -19,9 +19,19 @@ final class BbrStartup {
 
     private static final long QUEUE_NANOS = 10_000_000;
 
+    private static final long JITTER_NANOS = 50_000_000;
+
     private long plateau;
     private long plateauSince;
     private boolean full;
+
+    /**
+     * BBR takes over the socket's least RTT of the last five minutes. If the path has become much longer since, its window
+     * would be a fraction of what the path holds, and a download would crawl.
+     */
+    static boolean canBegin(TcpInfo tcp) {
+        return tcp.rtt() - tcp.leastRtt() <= Math.max(tcp.leastRtt(), JITTER_NANOS);
+    }
 
     /** The highest pacing rate for now. */
     long pacingLimit(TcpInfo tcp, long now) {

@@ -9,13 +9,12 @@ import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import org.apache.pekko.stream.Attributes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tunes a socket that many connections share, once it lasts or is busy. Nothing can overtake what the kernel has taken,
+ * Tunes a socket that many connections share, once it carries bulk data. Nothing can overtake what the kernel has taken,
  * so the kernel gets only as many unsent bytes as leave in a few milliseconds. The socket also switches to BBR, which
  * does not take each lost packet for congestion. Both need Linux and native access. Not thread-safe.
  */
@@ -32,14 +31,8 @@ public final class SendTuning {
     private static final String SYSTEM_DEFAULT = "system";
     private static final AtomicBoolean REFUSAL_LOGGED = new AtomicBoolean();
 
-    /** Short commands write less, and so never load native code for this. */
+    /** Commands and idle channels write less, and so never load native code for this. */
     private static final int BULK_FROM = 32 << 10;
-
-    /**
-     * BBR starts from the socket's least RTT of the last five minutes, and keeps it for ten seconds. If the path has become
-     * longer since, a download that starts in those seconds crawls. So a lasting socket switches before its first download.
-     */
-    static final long LASTING_NANOS = 5_000_000_000L;
 
     private static final int LEAST_UNSENT = 16 << 10;
     private static final int MOST_UNSENT = 16 << 20;
@@ -59,20 +52,17 @@ public final class SendTuning {
 
     private final SocketChannel channel;
     private final String congestionControl;
-    private final LongSupplier nanoTime;
-    private final long openedAt;
     private final BbrStartup startup = new BbrStartup();
     private long pacingLimit = BbrStartup.UNLIMITED;
     private int descriptor = -1;
     private boolean unavailable;
+    private boolean chosen;
     private long written;
     private long adjustedAt;
     private int unsentLimit = MOST_UNSENT;
 
-    SendTuning(SocketChannel channel, Config config, LongSupplier nanoTime) {
+    SendTuning(SocketChannel channel, Config config) {
         this.channel = channel;
-        this.nanoTime = nanoTime;
-        this.openedAt = nanoTime.getAsLong();
         this.congestionControl = config.getString(SETTING);
     }
 
@@ -88,11 +78,10 @@ public final class SendTuning {
     /** The kernel has taken these bytes. */
     void wrote(int bytes) {
         written += bytes;
-        long now = nanoTime.getAsLong();
-        boolean worthIt = written >= BULK_FROM || now - openedAt >= LASTING_NANOS;
-        if (unavailable || !worthIt || !Linking.DONE.isDone()) {
+        if (unavailable || written < BULK_FROM || !Linking.DONE.isDone()) {
             return;
         }
+        long now = System.nanoTime();
         if (descriptor < 0 || now - adjustedAt >= ADJUST_NANOS) {
             adjustedAt = now;
             unavailable = !Linking.DONE.join() || !adjust(now);
@@ -104,9 +93,12 @@ public final class SendTuning {
         try {
             if (descriptor < 0) {
                 descriptor = Descriptors.of(channel);
-                chooseCongestionControl();
             }
             TcpInfo tcp = TcpInfo.of(descriptor);
+            if (!chosen && BbrStartup.canBegin(tcp)) {
+                chosen = true;
+                chooseCongestionControl();
+            }
             long limit = startup.pacingLimit(tcp, now);
             if (limit != pacingLimit) {
                 pacingLimit = limit;

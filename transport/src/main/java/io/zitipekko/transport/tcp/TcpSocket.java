@@ -65,7 +65,7 @@ public final class TcpSocket {
     /** Within one machine there is neither loss nor a slow line, and pacing would only cost time. */
     void tuneSending(Config config) {
         if (!remote.getAddress().equals(local.getAddress())) {
-            tuning = new SendTuning(channel, config, System::nanoTime);
+            tuning = new SendTuning(channel, config);
         }
     }
 

@@ -34,6 +34,17 @@ class BbrStartupTest {
         assertThat(limit(2000, RATE, 90, 2)).as("delayed acknowledgements").isEqualTo(BbrStartup.UNLIMITED);
     }
 
+    @Test
+    void doesNotBeginOnAPathThatHasBecomeMuchLonger() {
+        assertThat(BbrStartup.canBegin(new TcpInfo(RATE, 200_000_000, 50_000_000, 10, 0)))
+                .isFalse();
+        assertThat(BbrStartup.canBegin(new TcpInfo(RATE, 90_000_000, 50_000_000, 10, 0)))
+                .isTrue();
+        assertThat(BbrStartup.canBegin(new TcpInfo(RATE, 40_000_000, 1_000_000, 10, 0)))
+                .as("jitter on a short path")
+                .isTrue();
+    }
+
     private long limit(long millis, long startupRate, long rttMillis, int segments) {
         TcpInfo tcp = new TcpInfo(3 * RATE, rttMillis * 1_000_000, 50_000_000, segments, startupRate);
         return startup.pacingLimit(tcp, millis * 1_000_000);

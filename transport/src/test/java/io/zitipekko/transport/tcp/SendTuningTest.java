@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -89,8 +88,7 @@ class SendTuningTest {
                 SocketChannel channel = SocketChannel.open(listener.getLocalAddress())) {
             int socket = Descriptors.of(channel);
             String before = congestionControl(socket);
-            SendTuning tuning =
-                    new SendTuning(channel, ConfigFactory.parseMap(Map.of(SETTING, setting)), System::nanoTime);
+            SendTuning tuning = new SendTuning(channel, ConfigFactory.parseMap(Map.of(SETTING, setting)));
 
             await().atMost(PATIENCE).until(() -> {
                 tuning.wrote(1 << 20);
@@ -100,26 +98,6 @@ class SendTuningTest {
             assertThat(congestionControl(socket)).isEqualTo(before);
             TcpInfo tcp = TcpInfo.of(socket);
             assertThat(tcp.leastRtt()).isPositive().isLessThanOrEqualTo(tcp.rtt());
-        }
-    }
-
-    @Test
-    void aLastingSocketSwitchesBeforeItsFirstDownload() throws IOException {
-        try (ServerSocketChannel listener =
-                        ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-                SocketChannel channel = SocketChannel.open(listener.getLocalAddress())) {
-            int socket = Descriptors.of(channel);
-            AtomicLong now = new AtomicLong();
-            SendTuning tuning = new SendTuning(channel, ConfigFactory.parseMap(Map.of(SETTING, "reno")), now::get);
-            tuning.wrote(1);
-            assertThat(isTuned(socket)).isFalse();
-
-            now.set(SendTuning.LASTING_NANOS);
-
-            await().atMost(PATIENCE).until(() -> {
-                tuning.wrote(1);
-                return isTuned(socket);
-            });
         }
     }
 
