@@ -84,7 +84,7 @@ final class CurrentIdentityRoutes {
         ModelView view = context.view();
         Collection<RouterId> ids = identity.admin()
                 ? view.all(EdgeRouters.TYPE).stream().map(EdgeRouter::id).toList()
-                : view.policies().routers(identity.id());
+                : view.policies().routersWithGrants(identity.id());
         Query<EdgeRouter> query = Lists.query(request, ROUTERS);
         List<EdgeRouter> routers = RouterJson.byName(ids, view);
         if (request.parameter("limit").isPresent()) {

@@ -188,8 +188,12 @@ final class ServiceRoutes {
         ModelView view = context.view();
         request.header("session-token").ifPresent(token -> checkToken(token, request.variable("id"), session));
         Service service = visible(request, session, view);
+        IdentityId identity = session.identity().id();
+        // The request does not say what the routers are for, and a host cannot bind at those of a grant.
+        boolean hosts = view.policies().allows(identity, service.id(), PolicyType.BIND)
+                && !view.policies().routers(identity, service.id()).isEmpty();
         List<RouterId> shared =
-                List.copyOf(view.policies().routers(session.identity().id(), service.id()));
+                List.copyOf(view.policies().routers(identity, service.id(), hosts ? PolicyType.BIND : PolicyType.DIAL));
         ObjectNode out = Json.object();
         out.set("edgeRouters", RouterJson.all(shared, view, context.fabric()));
         return ApiResponse.ok(out);

@@ -161,7 +161,8 @@ final class SessionRoutes {
     }
 
     private ObjectNode json(Session session, ModelView view) {
-        List<RouterId> shared = List.copyOf(view.policies().routers(session.identityId(), session.serviceId()));
+        List<RouterId> shared =
+                List.copyOf(view.policies().routers(session.identityId(), session.serviceId(), session.type()));
         return SessionJson.listed(session, shared, view, context.fabric());
     }
 

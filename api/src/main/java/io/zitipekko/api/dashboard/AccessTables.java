@@ -136,7 +136,7 @@ record AccessTables(Snapshot network, Instant now) {
                 allowed.size(),
                 owner.identities().size(),
                 allowed.stream().anyMatch(identity -> !view.policies()
-                        .routers(identity.id(), service.id())
+                        .routers(identity.id(), service.id(), type)
                         .isEmpty()),
                 policies.stream()
                         .limit(Names.FEW)

@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller;
 
+import io.zitipekko.actors.controller.cleanup.ExpiringModel;
+import io.zitipekko.actors.controller.cleanup.GrantClock;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
 import io.zitipekko.actors.controller.directory.ControlAddresses;
@@ -62,11 +64,16 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
      *
      * @param context for the controller's APIs
      * @param diagnosis explains failed dials for the APIs
+     * @param grants its time should be kept over a restart
      * @param control handles control connections; the owner of the ports must bind it
      * @param stuck completes with the name of a part that takes no messages any more; only the end of the process stops it
      */
     public record Running(
-            ControllerContext context, Diagnosis diagnosis, TlsServerProtocol control, CompletionStage<String> stuck) {}
+            ControllerContext context,
+            Diagnosis diagnosis,
+            GrantClock grants,
+            TlsServerProtocol control,
+            CompletionStage<String> stuck) {}
 
     /**
      * A model that is ready for use.
@@ -130,7 +137,8 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
     private Behavior<Command> start(ModelReady ready) {
         try {
             ControllerCluster cluster = ready.open().cluster();
-            Model model = gated(ready.open().model(), cluster);
+            GrantClock grants = new GrantClock(clock, System::nanoTime);
+            Model model = new ExpiringModel(gated(ready.open().model(), cluster), grants);
             EventBus events = new EventBus();
             model.subscribe(
                     new ModelAudit(events, clock, cluster, settings.version().version()));
@@ -174,6 +182,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                     new ControllerContext(
                             settings, model, cluster, fabric.directory(), sessions, oidc, events, history, clock),
                     diagnosis,
+                    grants,
                     control,
                     watchParts(sessions.identities().supervisor()));
             fabric.ready().thenRun(() -> started.complete(running));

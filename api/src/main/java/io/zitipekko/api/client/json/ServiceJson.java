@@ -82,7 +82,7 @@ public final class ServiceJson {
         return !identity.admin()
                 && policies.allows(identity.id(), service.id(), PolicyType.BIND)
                 && policies.routers(identity.id(), service.id()).size()
-                        == policies.routers(identity.id()).size();
+                        == policies.routersWithGrants(identity.id()).size();
     }
 
     /** The data of the configs, by the names of their types. The identity's overrides replace the service's own configs. */

@@ -160,7 +160,9 @@ public final class IdentityActions {
         Service service = view.get(Services.TYPE, request.id("serviceId", ServiceId::new))
                 .filter(known -> !known.fabricOnly())
                 .orElseThrow(ApiErrors::notFound);
-        Set<RouterId> ofIdentity = view.policies().routers(identity.id());
+        Set<RouterId> ofIdentity = view.policies().hasGrant(identity.id(), service.id())
+                ? view.policies().routersWithGrants(identity.id())
+                : view.policies().routers(identity.id());
         Set<RouterId> ofService = view.policies().routers(service.id());
         Set<String> common = new TreeSet<>();
         ofIdentity.stream().filter(ofService::contains).forEach(router -> common.add(router.value()));

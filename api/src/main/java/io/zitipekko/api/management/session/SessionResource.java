@@ -27,7 +27,6 @@ import io.zitipekko.api.management.entity.ManagementContext;
 import io.zitipekko.api.management.entity.Reading;
 import io.zitipekko.api.query.SymbolTable;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,8 +75,8 @@ public final class SessionResource extends EntityResource<Session> {
     }
 
     private static void describeRouters(Session session, ArrayNode out, Reading reading) {
-        Set<RouterId> usable = new HashSet<>(reading.view().policies().routers(session.identityId()));
-        usable.retainAll(reading.view().policies().routers(session.serviceId()));
+        Set<RouterId> usable =
+                reading.view().policies().routers(session.identityId(), session.serviceId(), session.type());
         for (EdgeRouter router : reading.all(EdgeRouters.TYPE, usable)) {
             Optional<RouterStatus> status = reading.fabric().router(router.id());
             ObjectNode one = out.addObject()

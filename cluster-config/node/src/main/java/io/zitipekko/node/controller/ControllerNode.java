@@ -155,6 +155,7 @@ public final class ControllerNode {
                             file.dataDir(),
                             context.fabric().hosts(),
                             context.fabric().knownCircuits(),
+                            controller.running().grants(),
                             context.model().view().count(EdgeRouters.TYPE) > 0,
                             clock.instant()));
                 })

@@ -1,5 +1,6 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.actors.controller.cleanup.GrantClock;
 import io.zitipekko.actors.controller.fabric.peer.KnownCircuits;
 import io.zitipekko.actors.controller.fabric.peer.KnownHosts;
 import java.nio.file.Files;
@@ -7,15 +8,17 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * The files in which a controller remembers hosts and circuits over a restart. One of several needs them, too, because all
+ * The files in which a controller remembers hosts, circuits and the time of grants over a restart. One of several needs them, too, because all
  * may restart together. Thread-safe.
  */
 final class FabricFiles implements AutoCloseable {
     private final HostsFile hosts;
     private final CircuitsFile circuits;
+    private final GrantTimeFile grants;
     private boolean closed;
 
-    private FabricFiles(HostsFile hosts, CircuitsFile circuits) {
+    private FabricFiles(HostsFile hosts, CircuitsFile circuits, GrantTimeFile grants) {
+        this.grants = grants;
         this.hosts = hosts;
         this.circuits = circuits;
     }
@@ -25,7 +28,13 @@ final class FabricFiles implements AutoCloseable {
      *
      * @param hasRouters whether the network has routers, so that there may be circuits
      */
-    static FabricFiles open(Path dataDir, KnownHosts hosts, KnownCircuits circuits, boolean hasRouters, Instant now) {
+    static FabricFiles open(
+            Path dataDir,
+            KnownHosts hosts,
+            KnownCircuits circuits,
+            GrantClock grants,
+            boolean hasRouters,
+            Instant now) {
         if (circuits.othersWentOn()) {
             // They know better than these files.
             HostsFile.forget(dataDir);
@@ -34,7 +43,10 @@ final class FabricFiles implements AutoCloseable {
             // The last run was an earlier release, which kept no circuits, or the folder is a restored backup.
             circuits.missBefore(now);
         }
-        return new FabricFiles(HostsFile.open(dataDir, hosts), CircuitsFile.open(dataDir, circuits));
+        return new FabricFiles(
+                HostsFile.open(dataDir, hosts),
+                CircuitsFile.open(dataDir, circuits),
+                GrantTimeFile.open(dataDir, grants));
     }
 
     /** Whether the data directory was moved away. It must not come back with this file only. */
@@ -50,6 +62,7 @@ final class FabricFiles implements AutoCloseable {
             closed = true;
             hosts.close();
             circuits.close();
+            grants.close();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.zitipekko.node.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zitipekko.actors.controller.cleanup.GrantClock;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.circuit.AccessUpdate;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitTable;
@@ -91,7 +92,8 @@ class CircuitsFileTest {
                 new QuiescedRouters(clock),
                 new LinkSettings(clock),
                 model);
-        FabricFiles.open(data, hosts, known(records), hasRouters, now).close();
+        FabricFiles.open(data, hosts, known(records), new GrantClock(() -> now, System::nanoTime), hasRouters, now)
+                .close();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import io.zitipekko.actors.controller.cleanup.GrantClock;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.circuit.CircuitTable;
 import io.zitipekko.actors.controller.fabric.link.LinkSettings;
@@ -272,7 +273,13 @@ class ReleasedDataFoldersTest {
                 model);
         CircuitRecords circuits = new CircuitRecords();
 
-        FabricFiles.open(data, hosts, new KnownCircuits(new CircuitTable(), circuits, "ctrl1"), true, then.instant())
+        FabricFiles.open(
+                        data,
+                        hosts,
+                        new KnownCircuits(new CircuitTable(), circuits, "ctrl1"),
+                        new GrantClock(then, System::nanoTime),
+                        true,
+                        then.instant())
                 .close();
 
         String web = service(model.view(), "web").id().value();

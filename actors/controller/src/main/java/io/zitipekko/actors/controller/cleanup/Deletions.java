@@ -33,6 +33,7 @@ public final class Deletions<M> {
     private final ActorContext<M> context;
     private final Model model;
     private final String what;
+    private final Proposal.Author author;
     private boolean underWay;
     private final LogOnce warning = new LogOnce();
     /** The planned retry. A new batch cancels it. */
@@ -40,6 +41,11 @@ public final class Deletions<M> {
 
     /** @param what names the changes in the log */
     public Deletions(ActorContext<M> context, Model model, String what) {
+        this(context, model, what, Proposal.Author.CONTROLLER);
+    }
+
+    Deletions(ActorContext<M> context, Model model, String what, Proposal.Author author) {
+        this.author = author;
         this.context = context;
         this.model = model;
         this.what = what;
@@ -59,9 +65,7 @@ public final class Deletions<M> {
     public void propose(List<Change> batch, Function<@Nullable Throwable, M> outcome) {
         underWay = true;
         cancelRetry();
-        context.pipeToSelf(
-                model.propose(new Proposal(batch, Proposal.Author.CONTROLLER)),
-                (commit, failure) -> outcome.apply(failure));
+        context.pipeToSelf(model.propose(new Proposal(batch, author)), (commit, failure) -> outcome.apply(failure));
     }
 
     /**

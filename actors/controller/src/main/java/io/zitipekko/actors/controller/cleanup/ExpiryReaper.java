@@ -3,7 +3,9 @@ package io.zitipekko.actors.controller.cleanup;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.type.AccessRequests;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.JobIdentities;
 import io.zitipekko.actors.model.type.SpentTokens;
@@ -46,18 +48,24 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
             Model model,
             InstantSource clock,
             String what,
+            Proposal.Author author,
             BiFunction<ModelView, Instant, Stream<Change>> due) {
         super(context);
         this.model = model;
         this.clock = clock;
         this.due = due;
-        this.deletions = new Deletions<>(context, model, "the deletion of " + what);
+        this.deletions = new Deletions<>(context, model, "the deletion of " + what, author);
     }
 
     /** Forgets spent tokens once no controller would accept them anyway. */
     public static Behavior<Command> ofSpentTokens(Model model, InstantSource clock) {
         return create(
-                model, clock, "spent tokens", Duration.ofMinutes(1), (view, now) -> view.all(SpentTokens.TYPE).stream()
+                model,
+                clock,
+                "spent tokens",
+                Proposal.Author.CONTROLLER,
+                Duration.ofMinutes(1),
+                (view, now) -> view.all(SpentTokens.TYPE).stream()
                         .filter(token -> token.expiresAt().isBefore(now.minus(CLOCK_SKEW)))
                         .map(token -> new Change.Delete(SpentTokens.TYPE, token.id())));
     }
@@ -68,6 +76,7 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
                 model,
                 clock,
                 "expired jobs",
+                Proposal.Author.CONTROLLER,
                 Duration.ofSeconds(5),
                 (view, now) -> view.all(JobIdentities.TYPE).stream()
                         .filter(job -> !job.expiresAt().isAfter(now))
@@ -76,18 +85,42 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
 
     /** Stores that pending access requests have expired, and later deletes them like the decided ones. */
     public static Behavior<Command> ofRequests(Model model, InstantSource clock) {
-        return create(model, clock, "access requests", Duration.ofMinutes(1), AccessRequests::due);
+        return create(
+                model,
+                clock,
+                "access requests",
+                Proposal.Author.CONTROLLER,
+                Duration.ofMinutes(1),
+                AccessRequests::due);
+    }
+
+    /**
+     * Deletes expired grants, which allow nothing already. Each deletion follows its condition, so the writer refuses it if
+     * the grant was extended meanwhile. Batches have an even size, and do not part the two.
+     */
+    public static Behavior<Command> ofGrants(Model model, InstantSource clock) {
+        return create(
+                model,
+                clock,
+                "expired grants",
+                Grants.EXPIRY,
+                Duration.ofMillis(250),
+                (view, now) -> view.expiredGrants().values().stream()
+                        .flatMap(grant -> Stream.of(
+                                new Change.Put<>(Grants.TYPE, grant, grant),
+                                new Change.Delete(Grants.TYPE, grant.id()))));
     }
 
     private static Behavior<Command> create(
             Model model,
             InstantSource clock,
             String what,
+            Proposal.Author author,
             Duration interval,
             BiFunction<ModelView, Instant, Stream<Change>> due) {
         Behavior<Command> reaper = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Sweep(), interval);
-            return new ExpiryReaper(context, model, clock, what, due);
+            return new ExpiryReaper(context, model, clock, what, author, due);
         }));
         return Behaviors.supervise(reaper)
                 .onFailure(SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(1), Duration.ofSeconds(10), 0.1));

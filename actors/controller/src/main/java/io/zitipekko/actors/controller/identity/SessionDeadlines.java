@@ -25,7 +25,7 @@ public final class SessionDeadlines {
     /** A service session needs a policy that grants it, and a router that both the identity and the service may use. */
     public static Instant ofPermission(ModelView view, Session session) {
         return view.policies()
-                        .routers(session.identityId(), session.serviceId())
+                        .routers(session.identityId(), session.serviceId(), session.type())
                         .isEmpty()
                 ? PostureRule.NOT_AT_ALL
                 : PostureAccess.grantedUntil(

@@ -156,6 +156,8 @@ public record SessionServices(
                                 EphemeralReaper.create(model, cluster, presence, clock),
                                 "jobs",
                                 ExpiryReaper.ofJobs(model, clock),
+                                "grants",
+                                ExpiryReaper.ofGrants(model, clock),
                                 "spent-tokens",
                                 ExpiryReaper.ofSpentTokens(model, clock),
                                 "requests",

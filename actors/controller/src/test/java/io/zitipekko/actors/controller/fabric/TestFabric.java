@@ -1,5 +1,7 @@
 package io.zitipekko.actors.controller.fabric;
 
+import io.zitipekko.actors.controller.cleanup.ExpiringModel;
+import io.zitipekko.actors.controller.cleanup.GrantClock;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.RouterNames;
 import io.zitipekko.actors.controller.enrollment.RouterRenewals;
@@ -243,7 +245,7 @@ final class TestFabric implements AutoCloseable {
             spawned.complete(Fabric.spawn(
                     context,
                     settings,
-                    member,
+                    new ExpiringModel(member, new GrantClock(clock, clock::nanos)),
                     cluster,
                     sessions,
                     SigningKeys.only(signing),

@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.OwnEnds;
 import io.zitipekko.actors.model.type.ServicePolicies;
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
 /**
  * The rule of {@code verified: auto} in one state of the model: an {@link OwnEnds own end} demands proof of its peer, unless
  * an identity that may be that peer is no own end. It cannot be decided for each connection, because a router can pose as
- * such an identity. An instance keeps its results, for a report on many services. Not thread-safe.
+ * such an identity. Grants do not count: one of them would lift the rule for everybody. An instance keeps its results, for a report on many services. Not thread-safe.
  */
 public final class AutoVerification {
     /** A service's tag: {@code auto} turns the rule on, and {@code false} turns it off for one that {@code expose} made. */
@@ -41,6 +42,7 @@ public final class AutoVerification {
     private record Selection(Semantic semantic, List<String> identityRoles) {}
 
     private final ModelView view;
+    private final PolicyIndex standing;
     /** Thousands of services may allow the same thousands of identities. */
     private final Map<Set<Selection>, List<String>> lifters = new HashMap<>();
 
@@ -48,6 +50,7 @@ public final class AutoVerification {
 
     public AutoVerification(ModelView view) {
         this.view = view;
+        this.standing = view.policies().withoutGrants();
     }
 
     /** Whether the rule is on for the service. It is not for one that always requires verification. */
@@ -86,7 +89,7 @@ public final class AutoVerification {
         }
         Optional<IdentityId> only =
                 peer == PolicyType.BIND ? Instances.owner(view, service.id(), instance) : Optional.empty();
-        return only.map(Set::of).orElseGet(() -> view.policies().identities(service.id(), peer)).stream()
+        return only.map(Set::of).orElseGet(() -> standing.identities(service.id(), peer)).stream()
                 .noneMatch(this::lifts);
     }
 
@@ -94,10 +97,10 @@ public final class AutoVerification {
     public List<String> lifters(Service service, PolicyType type) {
         Set<Selection> selections = view.policies().policiesOf(service.id()).stream()
                 .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
-                .filter(policy -> policy.type() == type)
+                .filter(policy -> policy.type() == type && !Grants.owns(policy))
                 .map(policy -> new Selection(policy.semantic(), policy.identityRoles()))
                 .collect(Collectors.toSet());
-        return lifters.computeIfAbsent(selections, first -> view.policies().identities(service.id(), type).stream()
+        return lifters.computeIfAbsent(selections, first -> standing.identities(service.id(), type).stream()
                 .filter(id -> lifting.computeIfAbsent(id, this::lifts))
                 .flatMap(id -> view.get(Identities.TYPE, id).stream())
                 .map(Identity::name)

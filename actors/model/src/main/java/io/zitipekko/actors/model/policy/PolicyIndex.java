@@ -54,6 +54,28 @@ public interface PolicyIndex {
     /** Whether the identity may reach the service over this router. Both kinds of router policies must allow it. */
     boolean mayUse(IdentityId identity, ServiceId service, RouterId router);
 
+    /** The same for one use. A grant lets its holder dial over each router of the service, and use it for nothing else. */
+    default boolean mayUse(IdentityId identity, ServiceId service, RouterId router, PolicyType type) {
+        return mayUse(identity, service, router)
+                || (type == PolicyType.DIAL
+                        && hasGrant(identity, service)
+                        && routers(service).contains(router));
+    }
+
+    /** The routers that {@link #mayUse(IdentityId, ServiceId, RouterId, PolicyType)} allows. */
+    default Set<RouterId> routers(IdentityId identity, ServiceId service, PolicyType type) {
+        return type == PolicyType.DIAL && hasGrant(identity, service) ? routers(service) : routers(identity, service);
+    }
+
+    /** The identity's own routers, and those of the services for which it has a grant. */
+    Set<RouterId> routersWithGrants(IdentityId identity);
+
+    /** Whether the identity or its person has a grant for the service. */
+    boolean hasGrant(IdentityId identity, ServiceId service);
+
+    /** The rights that do not end at a set time. What each policy selects stays the same. */
+    PolicyIndex withoutGrants();
+
     /** The identities that a service policy selects. */
     Set<IdentityId> selectedIdentities(ServicePolicyId policy);
 

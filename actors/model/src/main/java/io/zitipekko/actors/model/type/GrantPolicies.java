@@ -96,9 +96,7 @@ final class GrantPolicies {
     }
 
     private static boolean guards(ServicePolicy policy) {
-        return policy.type() == PolicyType.DIAL
-                && !policy.postureCheckRoles().isEmpty()
-                && !(policy.meta().system() && policy.name().equals("grant-" + policy.id()));
+        return policy.type() == PolicyType.DIAL && !policy.postureCheckRoles().isEmpty() && !Grants.owns(policy);
     }
 
     /** As roles, sorted. */

@@ -14,11 +14,14 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
 import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PostureCheckId;
+import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Devices;
@@ -30,6 +33,7 @@ import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,6 +70,46 @@ class GrantsTest {
         assertThat(policies.grants(laptop, DB, PolicyType.DIAL))
                 .map(policy -> Grants.ofPolicy(model.view(), policy).orElseThrow())
                 .containsExactly(OF_ALICE);
+    }
+
+    @Test
+    void givesTheServicesRoutersOnlyToDialIt() {
+        RouterId near = new RouterId("near");
+        commit(
+                put(Samples.router("near", false)),
+                put(Samples.router("far", false)),
+                put(Samples.serviceEdgeRouterPolicy("both", Semantic.ANY_OF, List.of("#all"), List.of("@near"))));
+
+        PolicyIndex policies = model.view().policies();
+        assertThat(policies.routersWithGrants(BOB)).containsExactly(near);
+        assertThat(policies.routers(BOB, DB, PolicyType.DIAL)).containsExactly(near);
+        assertThat(policies.mayUse(BOB, DB, near, PolicyType.DIAL)).isTrue();
+        assertThat(policies.mayUse(BOB, DB, new RouterId("far"), PolicyType.DIAL))
+                .isFalse();
+        assertThat(policies.mayUse(BOB, DB, near, PolicyType.BIND)).isFalse();
+        assertThat(policies.mayUse(BOB, new ServiceId("web"), near, PolicyType.DIAL))
+                .isFalse();
+        assertThat(policies.withoutGrants().routersWithGrants(BOB)).isEmpty();
+    }
+
+    @Test
+    void doesNotLiftVerification() {
+        Service auto = Samples.service("auto")
+                .withEncryptionRequired(true)
+                .withMeta(Samples.META.updated(THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)));
+        commit(
+                put(auto),
+                put(Samples.identity("foreign").withExternalId("foreign")),
+                put(Grants.TYPE, Samples.grant("g3", new IdentityId("foreign"), "auto")));
+
+        assertThat(new AutoVerification(model.view()).demandsProof(auto, PolicyType.DIAL, ""))
+                .isTrue();
+        assertThat(new AutoVerification(model.view()).lifters(auto, PolicyType.DIAL))
+                .isEmpty();
+        commit(put(
+                Samples.servicePolicy("p", PolicyType.DIAL, Semantic.ANY_OF, List.of("@foreign"), List.of("@auto"))));
+        assertThat(new AutoVerification(model.view()).demandsProof(auto, PolicyType.DIAL, ""))
+                .isFalse();
     }
 
     @Test

@@ -101,7 +101,7 @@ final class Adoption {
         return circuits.hasClosedEnd(orphan.toPlan(), Instant.ofEpochMilli(orphan.createdAt()), now);
     }
 
-    private static void drop(CircuitContext state, CircuitUpdate orphan, boolean now) {
+    static void drop(CircuitContext state, CircuitUpdate orphan, boolean now) {
         CircuitStatus status = orphan.toStatus();
         status.nodes().forEach(router -> state.unroutes().unroute(router, status.id(), now));
         state.circuits().tellClosed(status.id(), orphan.adoptions());

@@ -95,7 +95,7 @@ public final class CircuitAccess {
                 : view.policies().allowsUnchecked(identity, service, type))) {
             return Optional.of(who + " no longer has " + type + " permission for the service");
         }
-        return view.policies().mayUse(identity, service, router)
+        return view.policies().mayUse(identity, service, router, type)
                 ? Optional.empty()
                 : Optional.of(who + " may no longer use router " + router + " for the service");
     }

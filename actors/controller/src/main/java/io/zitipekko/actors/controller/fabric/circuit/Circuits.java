@@ -103,6 +103,8 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
     /** The router of a terminator does not know the terminator. */
     record TerminatorInvalid(TerminatorId id) implements Command {}
 
+    private record EndExpired() implements Command {}
+
     private record Optimize() implements Command {}
 
     private record Searched(@Nullable Throwable failure) implements Command {}
@@ -117,6 +119,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
 
     private final Consumer<TerminatorId> invalidate;
     private final TimerScheduler<Command> timers;
+    private final ExpiredCircuits expired;
     /** The circuits that this controller is taking over. */
     private final Set<String> adopting = new HashSet<>();
     /** Whether a search for cheaper paths is under way. */
@@ -154,6 +157,8 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
         this.state = state;
         this.invalidate = invalidate;
         this.timers = timers;
+        this.expired = new ExpiredCircuits(state);
+        timers.startTimerWithFixedDelay(new EndExpired(), ExpiredCircuits.INTERVAL);
         timers.startTimerWithFixedDelay(
                 new Optimize(), state.settings().network().cycle());
     }
@@ -166,6 +171,7 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
                 .onMessage(RouterDrains.class, this::routerDrains)
                 .onMessage(Committed.class, this::committed)
                 .onMessage(TerminatorInvalid.class, this::terminatorInvalid)
+                .onMessage(EndExpired.class, tick -> endExpired())
                 .onMessage(Optimize.class, tick -> optimize())
                 .onMessage(Searched.class, this::searched)
                 .onMessage(RouterConnected.class, this::routerConnected)
@@ -366,6 +372,11 @@ public final class Circuits extends AbstractBehavior<Circuits.Command> {
             CircuitAccess.lost(entry, view, state.now())
                     .ifPresent(reason -> entry.actor().tell(CircuitActor.Remove.ofAccess(reason)));
         }
+        return this;
+    }
+
+    private Behavior<Command> endExpired() {
+        expired.end();
         return this;
     }
 

@@ -281,13 +281,13 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
         if (!mayDecide() || limit <= 0 || !fromEnd || idle.idle().toMillis() < limit) {
             return this;
         }
-        tellEnds(PathNotice.ENDED, true);
+        tellEnds(state, status, PathNotice.ENDED, true);
         return end(true, "idle for " + idle.idle().toSeconds() + " s");
     }
 
     private Behavior<CircuitActor.Command> remove(CircuitActor.Remove remove) {
         if (remove.notice() != null) {
-            tellEnds(remove.notice(), remove.now());
+            tellEnds(state, status, remove.notice(), remove.now());
         }
         Behavior<CircuitActor.Command> after = end(remove.now(), remove.reason());
         remove.replyTo().ifPresent(r -> r.tell(Done.getInstance()));
@@ -298,7 +298,7 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
      * Otherwise the ends would take the removal for a lost path. An end that misses this waits in vain, or resumes if a new dial is
      * allowed.
      */
-    private void tellEnds(PathNotice notice, boolean now) {
+    static void tellEnds(CircuitContext state, CircuitStatus status, PathNotice notice, boolean now) {
         if (status.tags().containsKey(CircuitStatus.RESUMABLE)) {
             for (RouterId end : Adoption.ends(status)) {
                 state.routers().get(end).ifPresent(router -> router.unroute(status.id(), now, notice));

@@ -35,7 +35,7 @@ public final class CircuitRecords implements RemoteCircuits {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** All circuits, as a live view. */
+    @Override
     public Collection<CircuitUpdate> all() {
         return Collections.unmodifiableCollection(byId.values());
     }

@@ -149,7 +149,7 @@ public record PolicyDialAuthorizer(
             return denied(
                     parties, Refusal.INVALID_SERVICE, "service '" + service + "' does not exist for this identity");
         }
-        return view.policies().mayUse(said, service, router)
+        return view.policies().mayUse(said, service, router, PolicyType.DIAL)
                 ? new DialDecision.Allowed(owner.session(), owner.identity(), known.get(), null, right)
                 : denied(parties, Refusal.ACCESS_DENIED, RouterRefusal.text(view, said, service, router));
     }
@@ -230,7 +230,7 @@ public record PolicyDialAuthorizer(
         if (!wanted.right().admits(view, identity, service, type, clock.instant())) {
             return denied(wanted.parties(), Refusal.INVALID_SESSION, "no policy allows the service session anymore");
         }
-        return view.policies().mayUse(identity, service, router)
+        return view.policies().mayUse(identity, service, router, type)
                 ? wanted
                 : denied(
                         wanted.parties(),

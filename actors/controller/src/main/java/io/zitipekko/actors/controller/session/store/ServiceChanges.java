@@ -213,7 +213,7 @@ public final class ServiceChanges {
                             .forEach((policy, checks) -> addChecks(digest, policy, checks, required, view));
                 }
             }
-            Set<RouterId> shared = view.policies().routers(identity, service);
+            Set<RouterId> shared = view.policies().routers(identity, service, PolicyType.DIAL);
             // Most services have the same routers as the one before. To hash hundreds of ids takes longer.
             if (!MemberSet.isSame(routers, shared)) {
                 add(digest, "routers" + shared.size());

@@ -54,9 +54,9 @@ public final class ServicePermissions {
     }
 
     /** The routers that both the identity and the service may use, online or not, ordered by id. */
-    static Set<RouterId> sharedRouters(ModelView view, IdentityId identity, ServiceId service) {
+    static Set<RouterId> sharedRouters(ModelView view, IdentityId identity, ServiceId service, PolicyType type) {
         Set<RouterId> shared = new TreeSet<>(java.util.Comparator.comparing(RouterId::value));
-        shared.addAll(view.policies().routers(identity, service));
+        shared.addAll(view.policies().routers(identity, service, type));
         return shared;
     }
 }

@@ -107,7 +107,7 @@ public final class ServiceSessions {
             identities.refused(identity.id(), failure(view, owner, service, type, failing, now));
             return CompletableFuture.completedFuture(new ServiceSessionResult.PostureFailed(service, failing));
         }
-        Set<RouterId> routers = ServicePermissions.sharedRouters(view, identity.id(), service);
+        Set<RouterId> routers = ServicePermissions.sharedRouters(view, identity.id(), service, type);
         if (routers.isEmpty()) {
             return CompletableFuture.completedFuture(new ServiceSessionResult.NoRouters());
         }
@@ -145,7 +145,8 @@ public final class ServiceSessions {
                         && view.get(Services.TYPE, named.service()).isPresent()
                         && view.policies().allows(identity, named.service(), named.type()))
                 .flatMap(named -> {
-                    Set<RouterId> routers = ServicePermissions.sharedRouters(view, identity, named.service());
+                    Set<RouterId> routers =
+                            ServicePermissions.sharedRouters(view, identity, named.service(), named.type());
                     // The C SDK would save the empty list, and keep it after the routers are back.
                     return routers.isEmpty()
                             ? Optional.empty()

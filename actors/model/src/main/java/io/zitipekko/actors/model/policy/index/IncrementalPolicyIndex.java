@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EdgeRouterPolicyId;
 import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.id.RouterId;
@@ -24,6 +25,7 @@ import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.policy.SelectedNumbers;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureChecks;
 import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
@@ -35,6 +37,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -53,24 +56,30 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
             PolicyTable.empty(),
             PolicyTable.empty(),
             PolicyTable.empty(),
-            PostureSelections.NONE);
+            PostureSelections.NONE,
+            grant -> false);
 
     private final Members identities;
     private final Members services;
     private final Members routers;
-    private final PolicyTable<PolicyType> servicePolicies;
+    private final PolicyTable<Right> servicePolicies;
     private final PolicyTable<Object> edgeRouterPolicies;
     private final PolicyTable<Object> serviceEdgeRouterPolicies;
     private final PostureSelections postureChecks;
+    private final Predicate<GrantId> ignored;
+
+    /** @param grant null for an ordinary policy */
+    private record Right(PolicyType type, @Nullable GrantId grant) {}
 
     private IncrementalPolicyIndex(
             Members identities,
             Members services,
             Members routers,
-            PolicyTable<PolicyType> servicePolicies,
+            PolicyTable<Right> servicePolicies,
             PolicyTable<Object> edgeRouterPolicies,
             PolicyTable<Object> serviceEdgeRouterPolicies,
-            PostureSelections postureChecks) {
+            PostureSelections postureChecks,
+            Predicate<GrantId> ignored) {
         this.identities = identities;
         this.services = services;
         this.routers = routers;
@@ -78,6 +87,7 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
         this.edgeRouterPolicies = edgeRouterPolicies;
         this.serviceEdgeRouterPolicies = serviceEdgeRouterPolicies;
         this.postureChecks = postureChecks;
+        this.ignored = ignored;
     }
 
     /**
@@ -125,7 +135,8 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
                 EMPTY.servicePolicies,
                 EMPTY.edgeRouterPolicies,
                 EMPTY.serviceEdgeRouterPolicies,
-                EMPTY.postureChecks);
+                EMPTY.postureChecks,
+                EMPTY.ignored);
         for (EntityType<?> type : List.of(
                 PostureChecks.TYPE, ServicePolicies.TYPE, EdgeRouterPolicies.TYPE, ServiceEdgeRouterPolicies.TYPE)) {
             Steps.Step step = Objects.requireNonNull(Steps.BY_TYPE.get(type));
@@ -158,7 +169,8 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
                         servicePolicies.leftChanged(moved.before(), moved.after()),
                         edgeRouterPolicies.leftChanged(moved.before(), moved.after()),
                         serviceEdgeRouterPolicies,
-                        postureChecks));
+                        postureChecks,
+                        ignored));
     }
 
     /** Policies do not select fabric-only services. */
@@ -175,7 +187,8 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
                         servicePolicies.rightChanged(moved.before(), moved.after()),
                         edgeRouterPolicies,
                         serviceEdgeRouterPolicies.leftChanged(moved.before(), moved.after()),
-                        postureChecks));
+                        postureChecks,
+                        ignored));
     }
 
     /** Policies do not select routers without an edge. */
@@ -192,7 +205,8 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
                         servicePolicies,
                         edgeRouterPolicies.rightChanged(moved.before(), moved.after()),
                         serviceEdgeRouterPolicies.rightChanged(moved.before(), moved.after()),
-                        postureChecks));
+                        postureChecks,
+                        ignored));
     }
 
     private IncrementalPolicyIndex postureCheckChanged(EntityId id, @Nullable PostureCheck check) {
@@ -206,7 +220,8 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
                         servicePolicies,
                         edgeRouterPolicies,
                         serviceEdgeRouterPolicies,
-                        changed);
+                        changed,
+                        ignored);
     }
 
     /** A member before and after a change. {@code before} is null if it is new, {@code after} if it is deleted. */
@@ -229,11 +244,11 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
     }
 
     private IncrementalPolicyIndex servicePolicyChanged(EntityId id, @Nullable ServicePolicy policy) {
-        PolicyTable<PolicyType> changed = policy == null
+        PolicyTable<Right> changed = policy == null
                 ? servicePolicies.remove(id.value())
                 : servicePolicies.put(
                         id.value(),
-                        policy.type(),
+                        new Right(policy.type(), Grants.owns(policy) ? new GrantId(id.value()) : null),
                         RoleList.of(policy.identityRoles(), policy.semantic()),
                         identities,
                         RoleList.of(policy.serviceRoles(), policy.semantic()),
@@ -246,7 +261,8 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
                 changed,
                 edgeRouterPolicies,
                 serviceEdgeRouterPolicies,
-                postureChecks.policyChanged(id.value(), checks));
+                postureChecks.policyChanged(id.value(), checks),
+                ignored);
     }
 
     private IncrementalPolicyIndex edgeRouterPolicyChanged(EntityId id, @Nullable EdgeRouterPolicy policy) {
@@ -260,7 +276,14 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
                         RoleList.of(policy.edgeRouterRoles(), policy.semantic()),
                         routers);
         return new IncrementalPolicyIndex(
-                identities, services, routers, servicePolicies, changed, serviceEdgeRouterPolicies, postureChecks);
+                identities,
+                services,
+                routers,
+                servicePolicies,
+                changed,
+                serviceEdgeRouterPolicies,
+                postureChecks,
+                ignored);
     }
 
     private IncrementalPolicyIndex serviceEdgeRouterPolicyChanged(
@@ -275,19 +298,63 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
                         RoleList.of(policy.edgeRouterRoles(), policy.semantic()),
                         routers);
         return new IncrementalPolicyIndex(
-                identities, services, routers, servicePolicies, edgeRouterPolicies, changed, postureChecks);
+                identities, services, routers, servicePolicies, edgeRouterPolicies, changed, postureChecks, ignored);
+    }
+
+    /** The same index, in which these grants allow nothing. Costs nothing. */
+    public IncrementalPolicyIndex without(Predicate<GrantId> grants) {
+        return new IncrementalPolicyIndex(
+                identities,
+                services,
+                routers,
+                servicePolicies,
+                edgeRouterPolicies,
+                serviceEdgeRouterPolicies,
+                postureChecks,
+                grants);
+    }
+
+    @Override
+    public PolicyIndex withoutGrants() {
+        return without(grant -> true);
+    }
+
+    private boolean inForce(Right right) {
+        return right.grant() == null || !ignored.test(right.grant());
+    }
+
+    private Predicate<Right> inForce(PolicyType type) {
+        return right -> right.type() == type && inForce(right);
+    }
+
+    private boolean isGranted(Right right) {
+        return right.grant() != null && inForce(right);
+    }
+
+    @Override
+    public boolean hasGrant(IdentityId identity, ServiceId service) {
+        return servicePolicies.joins(identities.get(identity.value()), services.get(service.value()), this::isGranted);
+    }
+
+    @Override
+    public Set<RouterId> routersWithGrants(IdentityId identity) {
+        RoaringBitmap all = routerOrdinals(identity);
+        for (ServiceId granted :
+                serviceSet(servicePolicies.rightOf(identities.get(identity.value()), services, this::isGranted))) {
+            all = RoaringBitmap.or(all, routerOrdinals(granted));
+        }
+        return routerSet(all);
     }
 
     @Override
     public boolean allows(IdentityId identity, ServiceId service, PolicyType type) {
-        return servicePolicies.joins(
-                identities.get(identity.value()), services.get(service.value()), label -> label == type);
+        return servicePolicies.joins(identities.get(identity.value()), services.get(service.value()), inForce(type));
     }
 
     @Override
     public List<ServicePolicyId> grants(IdentityId identity, ServiceId service, PolicyType type) {
         return servicePolicies
-                .joining(identities.get(identity.value()), services.get(service.value()), label -> label == type)
+                .joining(identities.get(identity.value()), services.get(service.value()), inForce(type))
                 .stream()
                 .map(ServicePolicyId::new)
                 .toList();
@@ -296,24 +363,24 @@ public final class IncrementalPolicyIndex implements PolicyIndex {
     @Override
     public boolean allowsUnchecked(IdentityId identity, ServiceId service, PolicyType type) {
         return servicePolicies
-                .joining(identities.get(identity.value()), services.get(service.value()), label -> label == type)
+                .joining(identities.get(identity.value()), services.get(service.value()), inForce(type))
                 .stream()
                 .anyMatch(postureChecks::free);
     }
 
     @Override
     public Set<ServiceId> services(IdentityId identity, PolicyType type) {
-        return serviceSet(servicePolicies.rightOf(identities.get(identity.value()), services, label -> label == type));
+        return serviceSet(servicePolicies.rightOf(identities.get(identity.value()), services, inForce(type)));
     }
 
     @Override
     public Set<ServiceId> services(IdentityId identity) {
-        return serviceSet(servicePolicies.rightOf(identities.get(identity.value()), services, label -> true));
+        return serviceSet(servicePolicies.rightOf(identities.get(identity.value()), services, this::inForce));
     }
 
     @Override
     public Set<IdentityId> identities(ServiceId service, PolicyType type) {
-        return identitySet(servicePolicies.leftOf(services.get(service.value()), identities, label -> label == type));
+        return identitySet(servicePolicies.leftOf(services.get(service.value()), identities, inForce(type)));
     }
 
     @Override

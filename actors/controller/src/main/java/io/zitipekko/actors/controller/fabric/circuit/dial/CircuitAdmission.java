@@ -155,7 +155,7 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
                             .build());
         }
         if (!view.policies().allows(dialer.id(), service.id(), PolicyType.DIAL)
-                || !view.policies().mayUse(dialer.id(), service.id(), routerId)) {
+                || !view.policies().mayUse(dialer.id(), service.id(), routerId, PolicyType.DIAL)) {
             return new Refused(EdgeErrorCode.ACCESS_DENIED, RetryHint.DEFAULT, "no policies provide access");
         }
         String id = dialer.id().value();
@@ -240,7 +240,7 @@ public record CircuitAdmission(Model model, DialAuthorizer authorizer) {
                         .allowsUnchecked(identity.get().id(), service.get().id(), PolicyType.DIAL)) {
             return new Refused(EdgeErrorCode.INVALID_SERVICE, RetryHint.NOT_RETRIABLE, "invalid service").of(parties);
         }
-        if (!view.policies().mayUse(identity.get().id(), service.get().id(), router.id())) {
+        if (!view.policies().mayUse(identity.get().id(), service.get().id(), router.id(), PolicyType.DIAL)) {
             return new Refused(
                             EdgeErrorCode.ACCESS_DENIED,
                             RetryHint.DEFAULT,
