@@ -2,6 +2,7 @@
 import { accessOf, grants } from './access.js';
 import { contact, lines, named, presence, tags, to } from './cells.js';
 import { count, label, muted, state, time } from './dom.js';
+import { historyOf } from './history.js';
 import { facts, table } from './table.js';
 
 /**
@@ -82,6 +83,7 @@ export function onePerson(person) {
     table({ title: 'Devices', source: 'identities', parameters: { person }, empty: 'No devices.', columns: [NAME, ...DEVICE, login] }),
     grants({ person }),
     ...accessOf({ person }),
+    historyOf({ person }),
   ];
 }
 
@@ -96,5 +98,5 @@ export function oneIdentity(identity) {
     ['Rights', (row) => (row.admin ? 'Administrator' : '')],
     ROLES,
   ];
-  return [facts('identity', { identity }, about), grants({ identity }), ...accessOf({ identity })];
+  return [facts('identity', { identity }, about), grants({ identity }), ...accessOf({ identity }), historyOf({ device: identity })];
 }

@@ -14,6 +14,7 @@ import io.zitipekko.command.edge.diagnosis.StatusCommand;
 import io.zitipekko.command.edge.list.ListEntities;
 import io.zitipekko.command.edge.login.SessionOptions;
 import io.zitipekko.command.fleet.FabricCommand;
+import io.zitipekko.command.history.HistoryCommand;
 import io.zitipekko.command.job.CiCommand;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.command.logging.ProcessLog;
@@ -80,6 +81,7 @@ import picocli.CommandLine.Command;
     ExplainCommand.class,
     PingCommand.class,
     StatusCommand.class,
+    HistoryCommand.class,
     RevokeCommand.class,
     AgentCommand.class,
     ExposeCommand.class,
@@ -101,7 +103,7 @@ public final class Main {
 
     /** The commands that use the saved login. */
     private static final Set<String> ADMINISTRATION = Set.of(
-            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status revoke export plan apply pki"
+            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status history revoke export plan apply pki"
                     .split(" "));
 
     static {

@@ -54,6 +54,15 @@ public final class Table {
 
     /** Prints UTF-8 in any locale, so that no name loses a letter. */
     public void printCsv(PrintStream out) {
+        printCsv(rows, out);
+    }
+
+    /** Without the head, to continue a file. */
+    public void printCsvRows(PrintStream out) {
+        printCsv(rows.subList(1, rows.size()), out);
+    }
+
+    private static void printCsv(List<List<String>> rows, PrintStream out) {
         for (List<String> row : rows) {
             String line = row.stream().map(CsvCell::of).collect(Collectors.joining(",", "", "\n"));
             out.writeBytes(line.getBytes(StandardCharsets.UTF_8));

@@ -222,6 +222,41 @@ final class TokensAtRoutersIT {
         }
     }
 
+    private static int history(SSLContext tls, String path, String token) {
+        return call(tls, "GET", path, token, JSON.objectNode()).status();
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = LoginKind.class,
+            names = {"OIDC", "LEGACY"})
+    void aUserReadsOnlyTheirOwnHistoryAndOnlyWithTheirCertificate(LoginKind kind) {
+        String own = CLIENT + "current-identity/history";
+        ZitiIdentityFile file = overlay.client("reader-" + kind);
+        String token =
+                MiniOverlay.await(overlay.connect(file, by(kind)).apiSession()).token();
+
+        assertThat(history(owner(file), own, token)).isEqualTo(200);
+        assertThat(history(nobody(), own, token)).isEqualTo(401);
+        assertThat(history(owner(file), own + "?device=anyone", token)).isEqualTo(400);
+        assertThat(history(owner(file), own + "?person=anyone", token)).isEqualTo(400);
+        assertThat(history(owner(file), "/edge/management/v1/history", token)).isEqualTo(401);
+    }
+
+    @Test
+    void aTokenThatWorksAloneReadsNoHistoryOfItsOwner() {
+        ZitiIdentityFile file = administrator("bearer");
+        ZitiContext ziti = byPassword("bearer", LoginKind.OIDC);
+        try {
+            assertThat(List.of(
+                            legacyLogin(file),
+                            MiniOverlay.await(ziti.apiSession()).token()))
+                    .allMatch(token -> history(owner(file), CLIENT + "current-identity/history", token) == 403);
+        } finally {
+            ziti.close();
+        }
+    }
+
     @Test
     void afterAPasswordLoginRoutersGetATokenOfTheirOwn() {
         administrator("paula");

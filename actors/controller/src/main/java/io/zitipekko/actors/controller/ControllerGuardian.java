@@ -13,6 +13,7 @@ import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.fabric.Fabric;
 import io.zitipekko.actors.controller.fleet.FleetHost;
 import io.zitipekko.actors.controller.history.History;
+import io.zitipekko.actors.controller.history.query.ClusterHistory;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.external.KeyFetch;
 import io.zitipekko.actors.controller.oidc.OidcServices;
@@ -23,6 +24,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.token.SigningKeys;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.time.Clock;
 import java.time.Duration;
@@ -65,6 +67,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
      * @param context for the controller's APIs
      * @param diagnosis explains failed dials for the APIs
      * @param grants its time should be kept over a restart
+     * @param history asks all controllers for their records
      * @param control handles control connections; the owner of the ports must bind it
      * @param stuck completes with the name of a part that takes no messages any more; only the end of the process stops it
      */
@@ -72,6 +75,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             ControllerContext context,
             Diagnosis diagnosis,
             GrantClock grants,
+            ClusterHistory history,
             TlsServerProtocol control,
             CompletionStage<String> stuck) {}
 
@@ -183,6 +187,12 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                             settings, model, cluster, fabric.directory(), sessions, oidc, events, history, clock),
                     diagnosis,
                     grants,
+                    new ClusterHistory(
+                            history,
+                            cluster,
+                            id -> Controllers.has(model.view(), id, CapabilityLevel.GRANTS),
+                            ClusterHistory.PATIENCE,
+                            system.executionContext()),
                     control,
                     watchParts(sessions.identities().supervisor()));
             fabric.ready().thenRun(() -> started.complete(running));

@@ -19,6 +19,7 @@ import io.zitipekko.api.dashboard.DashboardRoutes;
 import io.zitipekko.api.diagnosis.DiagnosisRoutes;
 import io.zitipekko.api.fabric.ClusterMembership;
 import io.zitipekko.api.fabric.SnapshotRoutes;
+import io.zitipekko.api.history.HistoryRoutes;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.ApiSettings;
@@ -415,6 +416,7 @@ public final class ControllerNode {
         List<ApiRoutes> others = others(web, metrics.filter(m -> web.bindings().contains("metrics")), api, snapshots);
         others.addAll(
                 DiagnosisRoutes.routes(web.bindings(), controller.running().diagnosis(), client));
+        others.addAll(HistoryRoutes.routes(web.bindings(), controller.running().history(), client));
         others.addAll(RetirementRoutes.routes(web.bindings(), api, settings));
         // An operator's own page keeps its path.
         if (web.bindings().contains("edge-management")

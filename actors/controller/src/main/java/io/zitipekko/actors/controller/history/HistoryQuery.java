@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.history;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@link Named} matches a record with that id, or with that name at its time. An empty part matches nothing. So
  * give only the id to limit people to their own records: names are reused.
  *
+ * @param connections only the records with one of these connection ids; empty is no condition
  * @param since earliest start, inclusive
  * @param until latest start, exclusive
  * @param before the cursor: only records with a smaller position
@@ -23,6 +25,7 @@ public record HistoryQuery(
         @Nullable Named service,
         Set<HistoryRecord.Kind> kinds,
         Set<HistoryRecord.Result> results,
+        List<String> connections,
         @Nullable Instant since,
         @Nullable Instant until,
         @Nullable Long before,
@@ -32,6 +35,7 @@ public record HistoryQuery(
     public HistoryQuery {
         kinds = kinds == null ? Set.of() : Set.copyOf(kinds);
         results = results == null ? Set.of() : Set.copyOf(results);
+        connections = connections == null ? List.of() : List.copyOf(connections);
         limit = limit <= 0 ? MAX_LIMIT : Math.min(limit, MAX_LIMIT);
     }
 }

@@ -44,6 +44,14 @@ public record AuthenticatedSession(
                 .toList();
     }
 
+    /**
+     * Whether the API accepts the token only with a certificate that no router can get (decision 0021). A certificate of an
+     * unbound session proves nothing, because its token is enough to get one.
+     */
+    public boolean provesCertificate() {
+        return access.map(claims -> !claims.isBearer()).orElse(session.bound());
+    }
+
     /** The same session after a use that its actor may not have published yet. */
     public AuthenticatedSession usedAt(Instant at) {
         return new AuthenticatedSession(session, identity, at, timeout, authQueries, access);

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.cluster;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.zitipekko.actors.model.Model;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +27,8 @@ import java.util.function.Consumer;
  * real cluster does. Tests can cut a controller off, delay its messages and choose the leader.
  */
 public final class MemoryCluster implements AutoCloseable {
-    private static final ObjectMapper CBOR = new CBORMapper();
+    private static final ObjectMapper CBOR =
+            CBORMapper.builder().addModule(new JavaTimeModule()).build();
 
     private final Map<String, Node> nodes = new ConcurrentSkipListMap<>();
     private final Set<String> cutOff = ConcurrentHashMap.newKeySet();

@@ -1,0 +1,116 @@
+package io.zitipekko.actors.controller.history.query;
+
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes one record of a connection that several controllers have recorded, after a failover or a resume. */
+final class ConnectionParts {
+    /** An adopted circuit has its start in milliseconds, so its two records start this close to each other. */
+    private static final long SAME_START_MICROS = 10_000;
+
+    /** A record, and the controller that has it. */
+    record Part(String controller, HistoryRecord record) {
+        static final Comparator<Part> OLDEST_FIRST =
+                Comparator.comparingLong(Part::position).thenComparing(Part::controller);
+
+        static Stream<Part> of(List<Share> shares) {
+            return shares.stream().flatMap(share -> share.page().records().stream()
+                    .map(record -> new Part(share.controller(), record)));
+        }
+
+        long position() {
+            return record.position();
+        }
+
+        /** Whether other controllers may have more of it. A refused resume is a record of its own. */
+        boolean isOfConnection() {
+            return record.result() == HistoryRecord.Result.OK
+                    && record.kind() == HistoryRecord.Kind.CONNECTION
+                    && !record.connectionId().isEmpty();
+        }
+    }
+
+    /** The dialer names the connection that it resumes. So the id alone would let it hide in another's record. */
+    private record Connection(String id, String device, String service) {
+        static Connection of(Part part) {
+            HistoryRecord record = part.record();
+            return new Connection(
+                    record.connectionId(),
+                    record.device().id(),
+                    record.service().id());
+        }
+    }
+
+    private record Place(String controller, long position) {}
+
+    private final Map<Connection, List<Part>> parts;
+
+    /** @param known may have a part twice; the first counts */
+    ConnectionParts(Stream<Part> known) {
+        this.parts = known
+                .filter(Part::isOfConnection)
+                .collect(Collectors.toMap(
+                        part -> new Place(part.controller(), part.position()),
+                        Function.identity(),
+                        (first, again) -> first))
+                .values()
+                .stream()
+                .sorted(Part.OLDEST_FIRST)
+                .collect(Collectors.groupingBy(Connection::of));
+    }
+
+    /** The whole connection for its first part, and nothing for a later one. Other records stay as they are. */
+    Stream<HistoryRecord> whole(Part part) {
+        List<Part> all = part.isOfConnection() ? parts.getOrDefault(Connection.of(part), List.of()) : List.of();
+        if (all.size() < 2) {
+            return Stream.of(part.record());
+        }
+        return Part.OLDEST_FIRST.compare(all.get(0), part) == 0
+                ? Stream.of(joined(all.stream().map(Part::record).toList()))
+                : Stream.empty();
+    }
+
+    private static HistoryRecord joined(List<HistoryRecord> parts) {
+        return HistoryRecordBuilder.builder(parts.get(0))
+                .allowedBy(parts.stream()
+                        .flatMap(part -> part.allowedBy().stream())
+                        .distinct()
+                        .toList())
+                .duration(duration(parts))
+                .sent(sum(parts, HistoryRecord::sent))
+                .received(sum(parts, HistoryRecord::received))
+                .build();
+    }
+
+    /** Null unless a controller has seen the end of the last circuit. */
+    private static @Nullable Duration duration(List<HistoryRecord> parts) {
+        long lastStart = parts.get(parts.size() - 1).position();
+        if (parts.stream()
+                .noneMatch(part -> part.duration() != null && lastStart - part.position() < SAME_START_MICROS)) {
+            return null;
+        }
+        Instant end = parts.stream()
+                .flatMap(part -> Stream.ofNullable(part.duration()).map(part.at()::plus))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        return Duration.between(parts.get(0).at(), end);
+    }
+
+    private static @Nullable Long sum(List<HistoryRecord> parts, Function<HistoryRecord, @Nullable Long> bytes) {
+        return parts.stream()
+                .map(bytes)
+                .filter(Objects::nonNull)
+                .reduce(Long::sum)
+                .orElse(null);
+    }
+}

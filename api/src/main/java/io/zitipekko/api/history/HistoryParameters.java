@@ -1,0 +1,105 @@
+package io.zitipekko.api.history;
+
+import io.zitipekko.actors.controller.history.HistoryQuery;
+import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.People;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiErrors;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a query of the history from the parameters of a request. */
+final class HistoryParameters {
+    private static final int DEFAULT_LIMIT = 100;
+    private static final int LARGEST_LIMIT = 500;
+    private static final int LONGEST = 4096;
+    private static final String BY_ID = "id:";
+
+    private final RequestContext request;
+
+    private HistoryParameters(RequestContext request) {
+        this.request = request;
+    }
+
+    /** @throws io.zitipekko.api.http.answer.ApiError 400 for an invalid parameter */
+    static HistoryQuery query(RequestContext request, ModelView view) {
+        HistoryParameters given = new HistoryParameters(request);
+        return HistoryQueryBuilder.builder()
+                .person(given.named("person", name -> People.byName(view, name)))
+                .device(given.named("device", name -> view.find(Identities.TYPE, Identities.BY_NAME, name)))
+                .service(given.named("service", name -> view.find(Services.TYPE, Services.BY_NAME, name)))
+                .kinds(given.choices("kind", HistoryRecord.Kind.values()))
+                .results(given.choices("result", HistoryRecord.Result.values()))
+                .since(given.time("since"))
+                .until(given.time("until"))
+                .before(given.number("cursor", 0, Long.MAX_VALUE).orElse(null))
+                .limit(given.number("limit", 1, LARGEST_LIMIT)
+                        .map(Long::intValue)
+                        .orElse(DEFAULT_LIMIT))
+                .build();
+    }
+
+    /** A name selects whatever had it at the time of a record, and the earlier records of what has it now. */
+    private @Nullable Named named(String parameter, Function<String, Optional<? extends Entity>> today) {
+        return text(parameter)
+                .map(text -> text.startsWith(BY_ID)
+                        ? new Named(text.substring(BY_ID.length()), "")
+                        : byName(text.replaceFirst("^name:", ""), today))
+                .orElse(null);
+    }
+
+    private static Named byName(String name, Function<String, Optional<? extends Entity>> today) {
+        return new Named(today.apply(name).map(entity -> entity.id().value()).orElse(name), name);
+    }
+
+    private <E extends Enum<E>> Set<E> choices(String parameter, E[] all) {
+        List<String> words = Stream.of(all).map(HistoryJson::word).toList();
+        List<String> given =
+                text(parameter).map(text -> List.of(text.split(",", -1))).orElse(List.of());
+        if (!words.containsAll(given)) {
+            throw ApiErrors.couldNotValidate(
+                    parameter, "expected one or more of " + String.join(", ", words), String.join(",", given));
+        }
+        return given.stream().map(word -> all[words.indexOf(word)]).collect(Collectors.toSet());
+    }
+
+    private @Nullable Instant time(String parameter) {
+        Optional<String> text = text(parameter);
+        try {
+            return text.map(time -> OffsetDateTime.parse(time).toInstant()).orElse(null);
+        } catch (DateTimeParseException e) {
+            throw ApiErrors.couldNotValidate(parameter, "expected a time such as 2026-12-24T18:00:00Z", text.get());
+        }
+    }
+
+    private Optional<Long> number(String parameter, long least, long most) {
+        return text(parameter).map(text -> Optional.of(text)
+                .filter(digits -> digits.matches("[0-9]{1,18}"))
+                .map(Long::valueOf)
+                .filter(number -> number >= least && number <= most)
+                .orElseThrow(() -> ApiErrors.couldNotValidate(parameter, "expected " + least + " to " + most, text)));
+    }
+
+    /** An empty value is refused: a script with an unset variable must not get everybody's records. */
+    private Optional<String> text(String parameter) {
+        List<String> values = request.parameters(parameter);
+        if (values.size() > 1 || values.stream().anyMatch(text -> text.isEmpty() || text.length() > LONGEST)) {
+            throw ApiErrors.couldNotValidate(parameter, "expected one value of 1 to " + LONGEST + " characters", null);
+        }
+        return values.stream().findAny();
+    }
+}

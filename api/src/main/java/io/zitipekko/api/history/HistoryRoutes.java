@@ -1,0 +1,92 @@
+package io.zitipekko.api.history;
+
+import io.zitipekko.actors.controller.history.HistoryQuery;
+import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.query.ClusterHistory;
+import io.zitipekko.actors.controller.session.AuthenticatedSession;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.api.client.ClientContext;
+import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiError;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.http.answer.ApiResponse;
+import io.zitipekko.api.http.caller.Access;
+import io.zitipekko.api.management.ManagementApi;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/** {@code history} of the management API, and {@code current-identity/history} of the client API. */
+public final class HistoryRoutes {
+
+    /** Nobody can be given this permission, so it admits only administrators, read-only ones included. */
+    private static final Access READ_ALL = Access.permission("history", Access.Action.READ);
+
+    private final ClusterHistory history;
+    private final ClientContext context;
+
+    private HistoryRoutes(ClusterHistory history, ClientContext context) {
+        this.history = history;
+        this.context = context;
+    }
+
+    /** @param bindings the APIs of the listener */
+    public static List<ApiRoutes> routes(Set<String> bindings, ClusterHistory history, ClientContext context) {
+        HistoryRoutes handlers = new HistoryRoutes(history, context);
+        List<ApiRoutes> routes = new ArrayList<>();
+        if (bindings.contains("edge-management")) {
+            routes.add(ApiRoutes.under(ManagementApi.BASE)
+                    .get("history", READ_ALL, handlers::all)
+                    .build());
+        }
+        if (bindings.contains("edge-client")) {
+            routes.add(ApiRoutes.under("/edge/client/v1")
+                    .get("current-identity/history", Access.AUTHENTICATED, handlers::own)
+                    .build());
+        }
+        return routes;
+    }
+
+    private CompletionStage<ApiResponse> all(RequestContext request) {
+        return respond(history.forAdministrator(
+                HistoryParameters.query(request, context.api().model().view())));
+    }
+
+    private CompletionStage<ApiResponse> own(RequestContext request) {
+        AuthenticatedSession session = context.session(request);
+        if (!session.provesCertificate()) {
+            throw ApiError.of(
+                    "BEARER_TOKEN_REFUSED",
+                    403,
+                    "Routers may have seen the token of this login: log in with a certificate to read your history");
+        }
+        ModelView view = context.api().model().view();
+        HistoryQuery asked = HistoryParameters.query(request, view);
+        IdentityId caller = session.identity().id();
+        Optional<Person> person = Devices.owner(view, caller);
+        if (asked.person() != null || (person.isEmpty() && asked.device() != null)) {
+            throw ApiErrors.couldNotValidate(
+                    asked.person() != null ? "person" : "device",
+                    "you get only your own history: leave it out, or log in as an administrator",
+                    null);
+        }
+        // By id alone, because somebody else may have had the name before.
+        Named own = new Named(person.map(known -> known.id().value()).orElse(caller.value()), "");
+        HistoryQueryBuilder query = HistoryQueryBuilder.builder(asked);
+        return respond(history.forUser(own.id(), (person.isPresent() ? query.person(own) : query.device(own)).build())
+                .thenApply(OwnHistory::of));
+    }
+
+    private CompletionStage<ApiResponse> respond(CompletionStage<ClusterHistory.Answer> answer) {
+        return answer.thenApplyAsync(
+                page -> ApiResponse.ok(HistoryJson.of(page)).withHeader("Cache-Control", "no-store"),
+                context.api().handlers());
+    }
+}

@@ -1,0 +1,129 @@
+// The history of a service, person or identity. The types are those of HistoryJson.java.
+import { describe, get, hasStatus, MANAGEMENT } from './api.js';
+import { lines, named } from './cells.js';
+import { button, bytes, count, el, label, muted, state, time, update } from './dom.js';
+import { body, head, refreshNow } from './table.js';
+
+/** @typedef {import('./dom.js').Child} Child */
+/** @typedef {{id: string, name: string} | null} Named */
+/** @typedef {{type: string, name: string, reason: string}} Permit */
+/** @typedef {{at: string, kind: string, result: string, person: Named, device: Named, service: Named, host: Named, allowedBy: Permit[], durationMillis: number | null, bytesSent: number | null, bytesReceived: number | null, verified: boolean, count: number, detail: string}} Row */
+/** @typedef {{from: string, to: string, text: string, lost: number | null, device: Named}} Gap */
+/** @typedef {{id: string, problem: string, oldest: string | null, gaps: Gap[]}} Coverage */
+/** @typedef {import('./table.js').Column<Row>} Column */
+
+const LIMIT = 10;
+/** Each query reads the disks of all controllers, so it does not run at each poll. */
+const FRESH_MILLIS = 10_000;
+
+/**
+ * Not a link, because the name may be another's by now.
+ * @type {(entity: Named) => Child}
+ */
+const name = (entity) => (entity ? named(entity.name || entity.id) : muted('–'));
+
+/** @param {number} millis */
+function duration(millis) {
+  const seconds = Math.floor(millis / 1000);
+  if (seconds < 60) return seconds > 0 ? `${seconds} s` : `${millis} ms`;
+  return seconds < 3600 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h ${Math.floor(seconds / 60) % 60} min`;
+}
+
+/** @type {(row: Row) => Child} */
+function event(row) {
+  const text = row.result !== 'ok' ? `${label(row.kind)} ${row.result}` : label(row.kind);
+  const tone = row.result === 'ok' ? 'good' : row.result === 'refused' ? 'bad' : 'warn';
+  return lines(state(tone, text), row.count > 1 ? `${count(row.count)} times` : '', row.verified ? 'Verified ends' : '');
+}
+
+/** @type {(row: Row) => Child} */
+function details(row) {
+  const permits = row.allowedBy.map((permit) => (permit.type === 'grant' ? `Grant: ${permit.reason}` : `Policy ${permit.name}`));
+  const [first, ...others] = [...permits, row.detail].filter(Boolean).map((text) => named(text));
+  return first ? lines(first, ...others) : muted('–');
+}
+
+/** @type {Column} */
+const WHO = ['Who', (row) => (row.person ? lines(name(row.person), row.device ? name(row.device) : '') : name(row.device))];
+
+/** @type {Column} */
+const SERVICE = ['Service', (row) => name(row.service)];
+
+/** @type {(coverage: Coverage, alone: boolean) => Child[][]} */
+function notes({ id, problem, oldest, gaps }, alone) {
+  if (problem) return [[state('bad', 'Incomplete'), ' Records of controller ', named(id), ` are missing: ${problem}.`]];
+  const where = alone ? [] : [' of controller ', named(id)];
+  return [
+    ['The history', ...where, ...(oldest ? [' starts at ', time(oldest)] : [' is empty']), '.'],
+    ...gaps.map((gap) => ['Gap in the history', ...where, ' from ', time(gap.from, true), ' to ', time(gap.to, true),
+      ...(gap.device ? [', for ', name(gap.device)] : []), `: ${gap.text}.`]),
+  ];
+}
+
+/**
+ * @param {{service: string} | {person: string} | {device: string}} of
+ * @returns {import('./table.js').Part}
+ */
+export function historyOf(of) {
+  /** @type {Column[]} */
+  const columns = [
+    ['Time', (row) => time(row.at, true)],
+    ['Event', event],
+    ...('service' in of ? [WHO] : 'device' in of ? [SERVICE] : [/** @type {Column} */ (['Device', (row) => name(row.device)]), SERVICE]),
+    ['Details', details],
+    ['Duration', (row) => (row.durationMillis === null ? muted('–') : duration(row.durationMillis)), 'end'],
+    ['Sent', (row) => (row.bytesSent === null ? muted('–') : bytes(row.bytesSent)), 'end'],
+    ['Received', (row) => (row.bytesReceived === null ? muted('–') : bytes(row.bytesReceived)), 'end'],
+  ];
+  /** @type {string[]} the cursor of each page that the user has turned to */
+  let cursors = [];
+  /** @type {string | null} */
+  let next = null;
+  let askedAt = -Infinity;
+
+  const shown = el('tbody');
+  const rows = el('div', { class: 'rows', hidden: '' }, el('table', { 'aria-label': 'History' }, head(columns), shown));
+  const nothing = el('p', { class: 'empty' }, 'Loading…');
+  const coverage = el('div', { class: 'coverage', role: 'status' });
+  const newer = button('Newer', () => cursors.length > 0 && go(cursors.slice(0, -1)));
+  const older = button('Older', () => next && go([...cursors, next]));
+  const element = el('section', { class: 'card' }, el('div', { class: 'bar' }, el('h2', {}, 'History')), rows, nothing,
+    el('div', { class: 'bar foot' }, coverage, newer, older));
+
+  /** @param {string[]} to */
+  function go(to) {
+    cursors = to;
+    next = null;
+    askedAt = -Infinity;
+    refreshNow();
+  }
+
+  /** @param {string[]} asked */
+  async function load(asked) {
+    /** @type {{records: Row[], next: string | null, controllers: Coverage[]}} */
+    const page = await get(`${MANAGEMENT}/history`, { ...of, limit: `${LIMIT}`, ...(asked.length > 0 && { cursor: asked[asked.length - 1] }) });
+    if (asked !== cursors) return;
+    next = page.next;
+    update(shown, ...body(columns, page.records));
+    update(nothing, next ? 'Only later parts of older connections.' : 'No records.');
+    update(coverage, ...page.controllers.flatMap((each) => notes(each, page.controllers.length === 1)).map((note) => el('div', {}, ...note)));
+    rows.hidden = page.records.length === 0;
+    nothing.hidden = page.records.length > 0;
+    newer.hidden = older.hidden = !next && asked.length === 0;
+    newer.ariaDisabled = `${asked.length === 0}`;
+    older.ariaDisabled = `${!next}`;
+  }
+
+  /** Does not wait, because a silent controller would hold up the page's other parts. They also notice an ended session. */
+  async function refresh() {
+    if (performance.now() - askedAt < FRESH_MILLIS) return;
+    askedAt = performance.now();
+    load(cursors).catch((error) => {
+      if (hasStatus(error, 429)) askedAt = -Infinity;
+      update(coverage, state('warn', 'Not up to date'), ` ${describe(error)}`);
+    });
+  }
+
+  newer.hidden = older.hidden = true;
+  return { element, refresh };
+}

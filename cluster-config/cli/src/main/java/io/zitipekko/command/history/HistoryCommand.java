@@ -1,0 +1,114 @@
+package io.zitipekko.command.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.TableOutput;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.application.Applications;
+import io.zitipekko.command.credentials.CredentialOptions;
+import io.zitipekko.command.edge.login.SavedLogin;
+import io.zitipekko.command.local.UpIdentity;
+import io.zitipekko.command.run.Foreground;
+import io.zitipekko.management.ManagementClient;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code history}: reads the records a page at a time, and prints each page before it asks for the next. */
+@Command(
+        name = "history",
+        description = "Show who reached what, newest first. Also refusals, logins, requests, grants and changes.",
+        footer = {
+            "",
+            "An administrator gets all records. Where 'up' has run, or with -i, you get those of your own devices.",
+            "Gaps are reported on standard error, or in the JSON. Exits with 3 if the records of a controller are missing."
+        })
+public final class HistoryCommand implements Callable<Integer> {
+    private static final int INCOMPLETE = 3;
+    private static final int ROWS_OF_A_TABLE = 100;
+    private static final int PAGE = 500;
+
+    @Mixin
+    HistoryFilter filter = new HistoryFilter();
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "Print at most N records (default: " + ROWS_OF_A_TABLE + " in a table, otherwise all).")
+    @Nullable
+    Long limit;
+
+    @Option(
+            names = {"-i", "--identity"},
+            paramLabel = "FILE",
+            description = "Show the history of this identity's owner. Needs no administrator.")
+    @Nullable
+    Path file;
+
+    @Mixin
+    JsonOutput json = new JsonOutput();
+
+    @Mixin
+    TableOutput table = new TableOutput();
+
+    @Override
+    public Integer call() {
+        if (limit != null && limit < 1) {
+            throw new CommandFailure("--limit " + limit + " (expected: 1 or more)");
+        }
+        if (json.isRequested() && table.isCsv()) {
+            throw new CommandFailure("choose one of -j and --csv");
+        }
+        String query = filter.query(Clock.systemDefaultZone());
+        if (file == null && (SavedLogin.isChosen() || !UpIdentity.exists())) {
+            ManagementClient client = SavedLogin.load().client();
+            return print(page -> client.get("history?" + query + page));
+        }
+        // Never through the tunneler: every local user may use its socket, but only the owner can read the key.
+        return Applications.once(
+                file == null ? UpIdentity.file() : file,
+                new CredentialOptions(),
+                ziti -> print(page -> Foreground.await(ziti.get("current-identity/history?" + query + page))));
+    }
+
+    private int print(Function<String, JsonNode> pages) {
+        boolean forProgram = json.isRequested() || table.isCsv();
+        HistoryOutput output = json.isRequested()
+                ? new HistoryOutput.Json(System.out)
+                : table.isCsv() ? new HistoryOutput.Csv(System.out) : new HistoryOutput.Text(System.out);
+        Coverage coverage = new Coverage();
+        long left = limit != null ? limit : forProgram ? Long.MAX_VALUE : ROWS_OF_A_TABLE;
+        String cursor = "";
+        boolean more;
+        do {
+            JsonNode page = pages.apply("limit=" + Math.min(left, PAGE) + cursor);
+            coverage.add(page.path("controllers"));
+            more = page.path("next").isTextual();
+            cursor = "&cursor=" + HistoryFilter.encoded(page.path("next").asText());
+            for (JsonNode record : page.path("records")) {
+                if (left-- > 0) {
+                    output.add(record);
+                }
+            }
+            // An error means that the reader, such as 'head', has gone.
+        } while (more && left > 0 && !System.out.checkError());
+        more |= left < 0;
+        output.end(coverage, more);
+        if (System.out.checkError()) {
+            throw new CommandFailure("the output is incomplete, because it could not be written");
+        }
+        if (!json.isRequested()) {
+            coverage.notes().map(TerminalText::line).forEach(System.err::println);
+            if (more) {
+                System.err.println("There are older records: raise --limit to see them.");
+            }
+        }
+        return coverage.isComplete() ? 0 : INCOMPLETE;
+    }
+}

@@ -1,0 +1,5 @@
+/** The command {@code history}. */
+@NullMarked
+package io.zitipekko.command.history;
+
+import org.jspecify.annotations.NullMarked;
