@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.PostureCheck;
+import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
@@ -15,10 +16,14 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Devices;
 import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.PostureChecks;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.Selection;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.api.dashboard.Search.Found;
+import io.zitipekko.transport.text.DayDuration;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +60,21 @@ record AccessTables(Snapshot network, Instant now) {
             boolean routed,
             List<Reason> reasons,
             int reasonCount) {}
+
+    /** A request policy. */
+    record AskRow(String policy, Names requesters, Names approvers, String longest) {}
+
+    Found<AskRow> whoMayAsk(Service service, Search search) {
+        return search.page(
+                RequestPolicies.of(network.view, service).stream()
+                        .sorted(Comparator.comparing(RequestPolicy::name))
+                        .toList(),
+                policy -> new AskRow(
+                        policy.name(),
+                        Names.of(written(policy.requesterRoles(), Semantic.ANY_OF), Names.MANY),
+                        Names.of(written(policy.approverRoles(), Semantic.ANY_OF), Names.MANY),
+                        DayDuration.text(Duration.ofSeconds(policy.maxDurationSeconds()))));
+    }
 
     Found<AccessRow> to(Service service, PolicyType type, Search search) {
         Set<IdentityId> allowed = network.view.policies().identities(service.id(), type);

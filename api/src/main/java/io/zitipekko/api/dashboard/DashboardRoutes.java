@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.diagnosis.Diagnosis;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.type.AccessRequests;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;
@@ -26,6 +27,9 @@ public final class DashboardRoutes {
 
     /** The first segment of all its paths. */
     public static final String PATH = "dashboard";
+
+    /** The approvers' page, below {@link #PATH}. Its fragment is the id of the request to show. */
+    public static final String APPROVALS = "approvals";
 
     /** The data names entities of every type, so only administrators get it, read-only ones included. */
     private static final Access READ_ALL = Access.permission("diagnosis", Access.Action.READ);
@@ -59,6 +63,7 @@ public final class DashboardRoutes {
         PageFiles files = new PageFiles();
         return ApiRoutes.under("/" + PATH)
                 .open("GET", "", ApiHandler.direct(request -> files.answer(request, PageFiles.INDEX)))
+                .open("GET", APPROVALS, ApiHandler.direct(request -> files.answer(request, APPROVALS + ".html")))
                 .open("GET", "{file}", ApiHandler.direct(request -> files.answer(request, request.variable("file"))))
                 .get("data/{name}", READ_ALL, new DashboardRoutes(api, fabric, diagnosis, unmeasured)::data)
                 .build();
@@ -102,6 +107,9 @@ public final class DashboardRoutes {
             case "dial" -> allowed.apply(PolicyType.DIAL);
             case "bind" -> allowed.apply(PolicyType.BIND);
             case "grants" -> access.grants(owner, search);
+            case "ask" -> access.whoMayAsk(service.get(), search);
+            case "requests" ->
+                RequestRow.of(network.view, AccessRequests.pending(network.view, request.now()), search, request.now());
             case "refusals" ->
                 search.in(
                         diagnosis.refusals().all(),

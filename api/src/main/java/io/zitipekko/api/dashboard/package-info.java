@@ -1,4 +1,4 @@
-/** The read-only dashboard: its files, and the data that its scripts poll. */
+/** The dashboard: its files, the data that its scripts poll, and the routes of approvers. */
 @NullMarked
 package io.zitipekko.api.dashboard;
 

@@ -98,8 +98,11 @@ export function logIn(parent, message, done) {
   const report = (error) => form.append(el('p', { class: 'error', role: 'alert' }, describe(error)));
   /** @type {(provider: sso.Provider) => HTMLElement} */
   const offer = (provider) => button(`Log in with ${provider.name}`, () => void sso.begin(provider).catch(report));
+  const approvers = el('p', { class: 'muted' }, 'Not an administrator? ', el('a', { href: '/dashboard/approvals' }, 'Decide access requests'));
   // A controller that does not answer is reported when the form is sent.
-  void sso.providers().then((all) => form.append(...all.map(offer)), () => {});
+  void sso.providers().then((all) => {
+    form.append(...all.filter((provider) => provider.sso.hasAdminGroup).map(offer), ...(all.length > 0 ? [approvers] : []));
+  }, () => {});
   sso.returned()
     .then(async (token) => {
       if (token) await opened(await call('POST', `${MANAGEMENT}/authenticate?method=ext-jwt`, undefined, {}, { authorization: `Bearer ${token}` }));

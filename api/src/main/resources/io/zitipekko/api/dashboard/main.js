@@ -4,6 +4,7 @@ import { named } from './cells.js';
 import { address, el, plain, update } from './dom.js';
 import { logIn } from './login.js';
 import { page } from './pages.js';
+import { passOn } from './sso.js';
 
 const POLL_MILLIS = 3000;
 
@@ -103,5 +104,7 @@ addEventListener('refresh', poll);
 document.addEventListener('visibilitychange', poll);
 logout.addEventListener('click', () => logOut('You are logged out.'));
 
-if (session()) show();
-else askAgain('Use an administrator’s account.');
+if (!passOn()) {
+  if (session()) show();
+  else askAgain('Use an administrator’s account.');
+}

@@ -5,6 +5,7 @@ import { address, count, el, label, link, muted, state, time, update } from './d
 import { answer, question } from './explain.js';
 import { links, network } from './network.js';
 import { identities, oneIdentity, onePerson, people } from './people.js';
+import { pendingRequests } from './requests.js';
 import { oneService, services } from './services.js';
 import { table } from './table.js';
 
@@ -51,6 +52,7 @@ function overview() {
   return [
     { element: tiles },
     table({ title: 'Needs attention', source: 'problems', limit: 5, columns }),
+    pendingRequests(),
     services(FEW_ROWS),
     { element: who, refresh, close: () => choices.forEach((part) => part.close?.()) },
   ];

@@ -3,6 +3,7 @@ import { accessTo } from './access.js';
 import { addresses, health, named, tags, to, toRouter } from './cells.js';
 import { count, el, label, muted, protection, time } from './dom.js';
 import { historyOf } from './history.js';
+import { whoMayAsk } from './requests.js';
 import { facts, table } from './table.js';
 
 /**
@@ -66,6 +67,7 @@ export function oneService(service) {
   return [
     facts('service', { service }, about),
     dial,
+    whoMayAsk(service),
     table({ ...common, title: 'Open circuits', source: 'circuits', columns: circuit }),
     historyOf({ service }),
     table({ ...common, title: 'Hosts', source: 'hosts', empty: 'Nobody hosts this service now.', columns: host }),

@@ -11,19 +11,20 @@ const base64url = (bytes) => btoa(String.fromCharCode(...bytes)).replaceAll('+',
 
 const random = () => base64url(crypto.getRandomValues(new Uint8Array(32)));
 
-/** @returns {Promise<Provider[]>} those that have administrators */
-export async function providers() {
-  /** @type {Provider[]} */
-  const all = await call('GET', `${MANAGEMENT}/sso/providers`, undefined);
-  return all.filter((provider) => provider.sso.hasAdminGroup);
-}
+/** @type {() => Promise<Provider[]>} */
+export const providers = () => call('GET', `${MANAGEMENT}/sso/providers`, undefined);
+
+const begun = () => JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
+
+/** @type {(token: string) => unknown} */
+const nonceOf = (token) => JSON.parse(atob(token.split('.')[1].replaceAll('-', '+').replaceAll('_', '/'))).nonce;
 
 /**
  * Leaves this page for the provider's.
  * @param {Provider} provider
  */
 export async function begin(provider) {
-  const login = { provider: provider.id, state: random(), verifier: random(), page: location.hash };
+  const login = { provider: provider.id, state: random(), nonce: random(), verifier: random(), path: location.pathname, page: location.hash };
   const challenge = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(login.verifier));
   const url = new URL(provider.sso.authorizationEndpoint);
   Object.entries({
@@ -32,7 +33,7 @@ export async function begin(provider) {
     redirect_uri: REDIRECT,
     scope: ['openid', ...(provider.scopes ?? [])].join(' '),
     state: login.state,
-    nonce: random(),
+    nonce: login.nonce,
     code_challenge: base64url(new Uint8Array(challenge)),
     code_challenge_method: 'S256',
   }).forEach(([name, value]) => url.searchParams.set(name, value));
@@ -40,13 +41,24 @@ export async function begin(provider) {
   location.assign(url);
 }
 
+/**
+ * The provider knows one redirect URI. This passes its answer on, if the login began on another page.
+ * @returns {boolean} whether the browser leaves this page
+ */
+export function passOn() {
+  const path = begun()?.path;
+  const elsewhere = new URLSearchParams(location.search).has('state') && Boolean(path) && path !== location.pathname;
+  if (elsewhere) location.replace(path + location.search);
+  return elsewhere;
+}
+
 /** @returns {Promise<string | null>} the ID token, if the provider has just sent the browser back */
 export async function returned() {
   const answer = new URLSearchParams(location.search);
   if (!answer.has('state')) return null;
-  const login = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
+  const login = begun();
   sessionStorage.removeItem(KEY);
-  history.replaceState(null, '', REDIRECT + (login?.page ?? ''));
+  history.replaceState(null, '', location.pathname + (login?.page ?? ''));
   if (login?.state !== answer.get('state')) throw new Error('That login did not start in this tab. Try again.');
   const code = answer.get('code');
   if (!code) throw new Error(`The provider refused the login: ${answer.get('error_description') ?? answer.get('error')}`);
@@ -56,5 +68,6 @@ export async function returned() {
   });
   const tokens = await response.json().catch(() => ({}));
   if (!tokens.id_token) throw new Error(`The login failed: ${tokens.error_description ?? response.statusText}`);
+  if (nonceOf(tokens.id_token) !== login.nonce) throw new Error('The provider’s token belongs to another login. Try again.');
   return tokens.id_token;
 }

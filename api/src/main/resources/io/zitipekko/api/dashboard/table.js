@@ -32,6 +32,7 @@ export const body = (columns, rows) => rows.map((row) => el('tr', {}, ...columns
  * @param {object} options
  * @param {string} options.title
  * @param {string} options.source
+ * @param {typeof data} [options.load] asks the source
  * @param {Record<string, string>} [options.parameters]
  * @param {Column<R>[]} options.columns
  * @param {string} [options.empty] the text of a table without rows; without it, such a table is hidden
@@ -39,7 +40,7 @@ export const body = (columns, rows) => rows.map((row) => el('tr', {}, ...columns
  * @param {number} [options.limit] rows of one page
  * @returns {Part}
  */
-export function table({ title, source, parameters, columns, empty, hint, limit = 25 }) {
+export function table({ title, source, load = data, parameters, columns, empty, hint, limit = 25 }) {
   // The history keeps the position, for the browser's back button.
   /** @type {{search: string, offset: number}} */
   let wanted = history.state?.[source] ?? { search: '', offset: 0 };
@@ -80,7 +81,7 @@ export function table({ title, source, parameters, columns, empty, hint, limit =
   async function refresh() {
     const asked = wanted;
     /** @type {{total: number, offset: number, rows: R[]}} */
-    const found = await data(source, { ...parameters, search: asked.search, offset: `${asked.offset}`, limit: `${limit}` });
+    const found = await load(source, { ...parameters, search: asked.search, offset: `${asked.offset}`, limit: `${limit}` });
     if (asked !== wanted) return;
     wanted.offset = found.offset;
     total = found.total;
@@ -102,6 +103,14 @@ export function table({ title, source, parameters, columns, empty, hint, limit =
 
 /**
  * The values of one row, each below its heading. Empty ones are left out.
+ * @type {<R>(columns: Column<R>[], row: R) => HTMLElement[]}
+ */
+export const terms = (columns, row) => columns.flatMap(([name, cell]) => {
+  const value = cell(row);
+  return value ? [el('div', {}, el('dt', {}, name), el('dd', {}, value))] : [];
+});
+
+/**
  * @template R
  * @param {string} source
  * @param {Record<string, string>} parameters
@@ -111,11 +120,7 @@ export function table({ title, source, parameters, columns, empty, hint, limit =
 export function facts(source, parameters, columns) {
   const element = el('dl', { class: 'card facts' });
   async function refresh() {
-    const row = await data(source, parameters);
-    update(element, ...columns.flatMap(([name, cell]) => {
-      const value = cell(row);
-      return value ? [el('div', {}, el('dt', {}, name), el('dd', {}, value))] : [];
-    }));
+    update(element, ...terms(columns, await data(source, parameters)));
   }
   return { element, refresh };
 }

@@ -31,6 +31,7 @@ import io.zitipekko.actors.token.TrustedKeys;
 import io.zitipekko.api.client.ClientApi;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
+import io.zitipekko.api.dashboard.ApproverRoutes;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.server.ApiServer;
@@ -158,6 +159,7 @@ final class OidcWorld implements AutoCloseable {
                         ClientApi.routes(client),
                         ClientApi.managementRoutes(client),
                         ManagementApi.routes(ManagementContext.of(api, sessions, fabric)),
+                        ApproverRoutes.routes(api, sessions.approvers()),
                         ScimApi.routes(api),
                         new ScimTokenRoutes(api).routes(),
                         OidcApi.routes(new OidcContext(

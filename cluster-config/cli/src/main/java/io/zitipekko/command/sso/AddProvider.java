@@ -10,6 +10,7 @@ import io.zitipekko.command.edge.login.JoinUrl;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.transport.text.ProgramName;
+import java.net.URI;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,8 +71,10 @@ final class AddProvider implements Runnable {
         System.out.println(
                 "Added provider " + name + " (preset " + added.path("preset").asText() + "). Who may join: "
                         + TerminalText.line(SsoCommand.rule(added)) + ".");
-        JoinUrl.of(login, client)
-                .ifPresent(address -> System.out.println(
-                        "People join with:\n  " + ProgramName.typed() + " up " + Launcher.quoted(address)));
+        JoinUrl.of(login, client).ifPresent(address -> {
+            System.out.println("For approvers and administrators, also register this redirect URI at the provider:\n  "
+                    + URI.create(address).resolve("/dashboard/"));
+            System.out.println("People join with:\n  " + ProgramName.typed() + " up " + Launcher.quoted(address));
+        });
     }
 }

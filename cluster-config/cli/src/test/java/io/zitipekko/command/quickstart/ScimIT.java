@@ -79,9 +79,9 @@ final class ScimIT {
         System.setProperty(SavedLogin.FOLDER, folder.toString());
         run("edge login " + home.apiUrl() + " -u admin -y -p " + PASSWORD);
         // It waits for all controllers' capabilities.
-        await().atMost(MiniOverlay.PATIENCE)
-                .untilAsserted(() ->
-                        run("sso add company --no-trial --anyone --client-id ziti --issuer " + PROVIDER.issuer()));
+        await().atMost(MiniOverlay.PATIENCE).untilAsserted(() -> assertThat(
+                        run("sso add company --no-trial --anyone --client-id ziti --issuer " + PROVIDER.issuer()))
+                .contains("redirect URI at the provider:\n  " + home.apiUrl() + "/dashboard/\n"));
         api.createService(SERVICE, true, SERVICE);
         api.createPolicy("service-policies", "dial", "Dial", List.of("#group:eng"), List.of("#all"));
         api.createPolicy("service-policies", "bind", "Bind", List.of("#hosts"), List.of("#all"));

@@ -9,12 +9,15 @@ import io.zitipekko.actors.controller.event.output.Webhook;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.SsoProviders;
 import io.zitipekko.api.ControllerApi;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
+import io.zitipekko.api.dashboard.ApproverRoutes;
 import io.zitipekko.api.dashboard.DashboardRoutes;
 import io.zitipekko.api.diagnosis.DiagnosisRoutes;
 import io.zitipekko.api.fabric.ClusterMembership;
@@ -205,6 +208,7 @@ public final class ControllerNode {
     private static CompletionStage<Void> writing(
             ControllerConfig file, ControllerSystem controller, Clock clock, List<EventOutput> started) {
         ControllerCluster cluster = controller.running().context().cluster();
+        Model model = controller.running().context().model();
         for (EventOutputSettings settings : file.events()) {
             try {
                 started.add(EventOutput.start(
@@ -212,7 +216,8 @@ public final class ControllerNode {
                         file.settings().nodeId(),
                         controller.running().context().events(),
                         clock,
-                        () -> cluster.leader().map(cluster.self()::equals).orElse(true)));
+                        () -> cluster.leader().map(cluster.self()::equals).orElse(true),
+                        () -> approvalsUrl(file).filter(url -> model.view().count(SsoProviders.TYPE) > 0)));
             } catch (IOException e) {
                 return CompletableFuture.failedFuture(
                         new NodeException("events." + settings.name() + " cannot be written: " + Explanation.of(e), e));
@@ -418,9 +423,8 @@ public final class ControllerNode {
                 DiagnosisRoutes.routes(web.bindings(), controller.running().diagnosis(), client));
         others.addAll(HistoryRoutes.routes(web.bindings(), controller.running().history(), client));
         others.addAll(RetirementRoutes.routes(web.bindings(), api, settings));
-        // An operator's own page keeps its path.
-        if (web.bindings().contains("edge-management")
-                && web.pages().stream().noneMatch(page -> page.path().equals(DashboardRoutes.PATH))) {
+        if (servesDashboard(web)) {
+            others.add(ApproverRoutes.routes(api, c.sessions().approvers()));
             others.add(DashboardRoutes.routes(
                     api,
                     c.fabric(),
@@ -439,6 +443,25 @@ public final class ControllerNode {
             metrics.ifPresent(measured -> measured.connected(peer.tls()));
             return handler.apply(peer);
         });
+    }
+
+    /** An operator's own page keeps its path. */
+    private static boolean servesDashboard(ControllerConfig.WebServer web) {
+        return web.bindings().contains("edge-management")
+                && web.pages().stream().noneMatch(page -> page.path().equals(DashboardRoutes.PATH));
+    }
+
+    /** The approvers' page on the public name, or else on the first web server that has it. */
+    private static Optional<String> approvalsUrl(ControllerConfig file) {
+        return ControllerConfig.ofPublicName(file.web())
+                .filter(ControllerNode::servesDashboard)
+                .flatMap(web -> file.settings().publicName().map(PublicName::url))
+                .or(() -> file.web().stream()
+                        .filter(ControllerNode::servesDashboard)
+                        .flatMap(web -> web.bindPoints().stream())
+                        .map(point -> "https://" + point.address())
+                        .findFirst())
+                .map(origin -> origin + "/" + DashboardRoutes.PATH + "/" + DashboardRoutes.APPROVALS);
     }
 
     private static List<ApiRoutes> others(

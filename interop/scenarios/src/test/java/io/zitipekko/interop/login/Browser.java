@@ -1,5 +1,6 @@
 package io.zitipekko.interop.login;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** Chromium without a window, driven by ChromeDriver over the WebDriver protocol (W3C). Accepts every certificate. */
@@ -168,6 +170,22 @@ final class Browser implements AutoCloseable {
                 .atMost(PATIENCE)
                 .ignoreExceptions()
                 .until(() -> send("GET", element("body") + "/text").asText(), text -> text.contains(expected));
+    }
+
+    /** Waits for the texts, however the page breaks them into lines. No name may have become markup, or widened the page. */
+    String sees(String... texts) {
+        String page = await().atMost(PATIENCE)
+                // A page that is being replaced runs no script.
+                .ignoreExceptions()
+                .until(
+                        () -> run("return document.body.innerText").asText().replaceAll("\\s+", " "),
+                        shown -> Stream.of(texts).allMatch(shown::contains));
+        assertThat(page).doesNotContain(Character.toString(0x202E));
+        assertThat(run("const root = document.documentElement;"
+                                + " return document.querySelectorAll('main img').length + root.scrollWidth - root.clientWidth")
+                        .asInt())
+                .isZero();
+        return page;
     }
 
     /** Waits until the browser is at an address that begins so, and returns the whole address. */

@@ -1,7 +1,6 @@
 package io.zitipekko.interop.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.RestartSettings;
@@ -44,8 +42,8 @@ import org.junit.jupiter.api.Timeout;
 final class DashboardIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSWORD = "dashboard-secret";
-    private static final String HOSTILE = "<img src=x onerror=alert(1)> \"'&amp;?a=%20#" + Character.toString(0x202E);
-    private static final String SHOWN = HOSTILE.replace(Character.toString(0x202E), "[U+202E]");
+    static final String HOSTILE = "<img src=x onerror=alert(1)> \"'&amp;?a=%20#" + Character.toString(0x202E);
+    static final String SHOWN = HOSTILE.replace(Character.toString(0x202E), "[U+202E]");
     private static final String SERVICE = "db " + HOSTILE;
     private static final String LONG = "W".repeat(1000);
 
@@ -191,21 +189,8 @@ final class DashboardIT {
         LocalNetwork.awaitUntil("the session has ended", () -> status("/dashboard/data/counts", token) == 401);
     }
 
-    /** Waits for the texts, however the page breaks them into lines. No name may have become markup, or widened the page. */
     private String sees(String... texts) {
-        String page = await().atMost(Duration.ofMinutes(1))
-                .until(
-                        () -> browser.run("return document.body.innerText")
-                                .asText()
-                                .replaceAll("\\s+", " "),
-                        shown -> Stream.of(texts).allMatch(shown::contains));
-        assertThat(page).doesNotContain(Character.toString(0x202E));
-        assertThat(browser.run(
-                                "const root = document.documentElement;"
-                                        + " return document.querySelectorAll('main img').length + root.scrollWidth - root.clientWidth")
-                        .asInt())
-                .isZero();
-        return page;
+        return browser.sees(texts);
     }
 
     private void follow(String link) {

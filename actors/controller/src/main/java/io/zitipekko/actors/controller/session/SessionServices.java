@@ -20,6 +20,7 @@ import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.controller.login.external.ApproverSessions;
 import io.zitipekko.actors.controller.login.external.ExternalTokens;
 import io.zitipekko.actors.controller.login.external.JobTokens;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
@@ -79,6 +80,7 @@ import org.apache.pekko.actor.typed.Props;
  * @param oneTimePasswords one-time passwords as second factors
  * @param totpTokens signs tokens that prove a one-time password to routers
  * @param externalTokens verifies the tokens of external JWT signers
+ * @param approvers the sessions in which people decide access requests in a browser
  * @param tokenEnrollments enrolls identities by such tokens
  */
 @RecordBuilder
@@ -109,6 +111,7 @@ public record SessionServices(
         TotpEnrollments oneTimePasswords,
         TotpTokens totpTokens,
         ExternalTokens externalTokens,
+        ApproverSessions approvers,
         TokenEnrollments tokenEnrollments) {
     private static final int WAITING_FOR_HASHES = 64;
     private static final int WAITING_FOR_SIGNATURES = 256;
@@ -258,6 +261,7 @@ public record SessionServices(
                 .oneTimePasswords(new TotpEnrollments(model, identities, settings.totpIssuer(), ids, clock))
                 .totpTokens(new TotpTokens(signed, settings.edgeApiAddress(), clock))
                 .externalTokens(externalTokens)
+                .approvers(new ApproverSessions(model, externalTokens, signed, clock))
                 .tokenEnrollments(
                         new TokenEnrollments(model, externalTokens, settings.authority(), signing, ids, clock))
                 .build();

@@ -116,6 +116,15 @@ public final class AccessRequests {
                 .toList();
     }
 
+    /**
+     * A request that they made or may decide, whatever its status.
+     *
+     * @throws io.zitipekko.actors.model.ModelException for any other, as if it did not exist
+     */
+    public static AccessRequest visible(Entities entities, AccessRequestId id, Decider decider, Instant now) {
+        return RequestRules.visible(entities, id, decider, now);
+    }
+
     /** Their own requests from all their devices, oldest first. */
     public static List<AccessRequest> madeBy(Entities entities, Decider requester) {
         return entities.findAll(TYPE, BY_REQUESTER, requester.id()).stream()

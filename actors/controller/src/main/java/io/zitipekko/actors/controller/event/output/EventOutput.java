@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,10 +59,16 @@ public final class EventOutput implements AutoCloseable {
      *
      * @param nodeId id of this controller, the source of the events
      * @param leads whether this controller leads, or knows no leader
+     * @param approvals the URL of the approvers' page, if anybody can log in there
      * @throws IOException when the file cannot be opened
      */
     public static EventOutput start(
-            EventOutputSettings settings, String nodeId, EventBus events, InstantSource clock, BooleanSupplier leads)
+            EventOutputSettings settings,
+            String nodeId,
+            EventBus events,
+            InstantSource clock,
+            BooleanSupplier leads,
+            Supplier<Optional<String>> approvals)
             throws IOException {
         if (settings.target() instanceof EventOutputSettings.Unusable unusable) {
             throw new IOException(unusable.reason());
@@ -69,7 +76,8 @@ public final class EventOutput implements AutoCloseable {
         if (settings.target() instanceof EventOutputSettings.Receiver receiver) {
             GuardedHttp http =
                     new GuardedHttp(receiver.guard(), NameResolver.SYSTEM, SystemRoots::trust, address -> {}, 1);
-            Webhook webhook = new Webhook(settings.name(), receiver, http, WebhookQueue.Limits.DEFAULT, clock);
+            Webhook webhook =
+                    new Webhook(settings.name(), receiver, http, WebhookQueue.Limits.DEFAULT, approvals, clock);
             return new EventOutput(
                     settings,
                     nodeId,

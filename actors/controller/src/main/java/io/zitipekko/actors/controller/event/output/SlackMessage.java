@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -28,7 +29,7 @@ final class SlackMessage {
 
     private SlackMessage() {}
 
-    static ObjectNode of(String type, JsonNode event) {
+    static ObjectNode of(String type, JsonNode event, Optional<String> approvals) {
         boolean request = event.path("namespace").asText().equals("accessRequest");
         String title = request ? requestTitle(event.path("event_type").asText()) : type;
         // Notifications show this text, and Slack parses it. Ours are the only words in it.
@@ -51,6 +52,8 @@ final class SlackMessage {
         }
         String id = event.path("request_id").asText();
         if (type.equals("accessRequest.requested") && ID.matcher(id).matches()) {
+            approvals.ifPresent(
+                    url -> add(blocks, "mrkdwn", "<" + url + "#" + id + "|Approve or deny in the browser>"));
             add(blocks, "mrkdwn", "Run `ziti-pekko approve " + id + "` or `ziti-pekko deny " + id + "`");
         }
         return message;

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ public final class Webhook implements EventLines {
 
     private final String name;
     private final WebhookFormat format;
+    private final Supplier<Optional<String>> approvals;
     private final WebhookPost post;
     private final Thread sender;
     private final LogOnce logged;
@@ -54,9 +56,11 @@ public final class Webhook implements EventLines {
             EventOutputSettings.Receiver receiver,
             GuardedHttp http,
             WebhookQueue.Limits limits,
+            Supplier<Optional<String>> approvals,
             InstantSource clock) {
         this.name = name;
         this.format = receiver.format();
+        this.approvals = approvals;
         this.post = new WebhookPost(receiver, http, clock);
         this.queue = new WebhookQueue(limits, now());
         this.logged = LogOnce.every(REMEMBERED, clock);
@@ -88,7 +92,7 @@ public final class Webhook implements EventLines {
 
     @Override
     public void write(byte[] line) throws IOException {
-        offer(MAPPER.writeValueAsBytes(format.body(MAPPER.readTree(line))));
+        offer(MAPPER.writeValueAsBytes(format.body(MAPPER.readTree(line), approvals.get())));
     }
 
     private synchronized void offer(byte[] body) {

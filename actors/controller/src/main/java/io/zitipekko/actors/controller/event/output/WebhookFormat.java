@@ -3,6 +3,7 @@ package io.zitipekko.actors.controller.event.output;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 
 /** The body of a webhook's request. */
 public enum WebhookFormat {
@@ -11,8 +12,11 @@ public enum WebhookFormat {
     /** A message for Slack's incoming webhooks. */
     SLACK;
 
-    /** @param event as a file would have it */
-    ObjectNode body(JsonNode event) {
+    /**
+     * @param event as a file would have it
+     * @param approvals the URL of the approvers' page, if anybody can log in there
+     */
+    ObjectNode body(JsonNode event, Optional<String> approvals) {
         // OpenZiti spells this field in two ways.
         String subtype = event.path("event_type").asText(event.path("eventType").asText());
         String type = event.path("namespace").asText() + (subtype.isEmpty() ? "" : "." + subtype);
@@ -23,7 +27,7 @@ public enum WebhookFormat {
                         .put("type", type)
                         .put("timestamp", event.path("timestamp").asText())
                         .set("data", event);
-            case SLACK -> SlackMessage.of(type, event);
+            case SLACK -> SlackMessage.of(type, event, approvals);
         };
     }
 }

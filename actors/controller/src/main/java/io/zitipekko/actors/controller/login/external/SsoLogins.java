@@ -175,9 +175,13 @@ public final class SsoLogins {
         }
     }
 
+    static boolean mayJoin(SsoProvider provider, Person person) {
+        return provider.joinGroups().isEmpty()
+                || provider.joinGroups().stream().anyMatch(group -> SsoProviders.isMember(provider, person, group));
+    }
+
     private static void checkGroups(SsoProvider provider, Person person) {
-        if (!provider.joinGroups().isEmpty()
-                && provider.joinGroups().stream().noneMatch(group -> SsoProviders.isMember(provider, person, group))) {
+        if (!mayJoin(provider, person)) {
             throw new SsoRefusal(
                     "'" + person.name() + "' is in no group that may join this network: ask an administrator");
         }

@@ -70,7 +70,8 @@ class EventOutputTest {
                 "ctrl1",
                 bus,
                 InstantSource.fixed(NOW),
-                () -> true);
+                () -> true,
+                Optional::empty);
     }
 
     private static EventSubscription all(String type) {

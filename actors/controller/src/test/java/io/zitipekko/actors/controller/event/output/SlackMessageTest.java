@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,10 @@ final class SlackMessageTest {
                 .put("reason", text);
     }
 
+    private static JsonNode slack(JsonNode event) {
+        return WebhookFormat.SLACK.body(event, Optional.of("https://net.example.com/dashboard/approvals"));
+    }
+
     private static List<String> texts(JsonNode message, String type) {
         return message.path("blocks").findParents("text").stream()
                 .map(block -> block.path("text"))
@@ -33,18 +38,20 @@ final class SlackMessageTest {
 
     @Test
     void aRequestSaysWhoWantsWhatAndHowToApproveIt() {
-        JsonNode message = WebhookFormat.SLACK.body(request("alice").put("reason", "incident 412"));
+        JsonNode message = slack(request("alice").put("reason", "incident 412"));
 
         assertThat(texts(message, "plain_text"))
                 .containsExactly("Person: alice\nService: db\nFor: 1h30m\nReason: incident 412");
         assertThat(texts(message, "mrkdwn"))
-                .containsExactly("*Access requested*", "Run `ziti-pekko approve r7` or `ziti-pekko deny r7`");
+                .containsExactly(
+                        "*Access requested*",
+                        "<https://net.example.com/dashboard/approvals#r7|Approve or deny in the browser>",
+                        "Run `ziti-pekko approve r7` or `ziti-pekko deny r7`");
     }
 
     @Test
     void aDecidedRequestNamesItsApproverAndNoCommand() {
-        JsonNode message = WebhookFormat.SLACK.body(
-                request("alice").put("event_type", "approved").put("decider_person_name", "bob"));
+        JsonNode message = slack(request("alice").put("event_type", "approved").put("decider_person_name", "bob"));
 
         assertThat(texts(message, "plain_text").get(0)).endsWith("By: bob");
         assertThat(texts(message, "mrkdwn")).containsExactly("*Access request approved*");
@@ -55,8 +62,7 @@ final class SlackMessageTest {
     void namesAndReasonsStayOneLineOfPlainText(String namespace) {
         String hostile = "evil <!channel> <https://evil.example|x> & *evil* `evil`\nService: evil";
 
-        JsonNode message = WebhookFormat.SLACK.body(
-                request(hostile).put("namespace", namespace).put("request_id", hostile));
+        JsonNode message = slack(request(hostile).put("namespace", namespace).put("request_id", hostile));
 
         assertThat(message.path("text").asText() + texts(message, "mrkdwn")).doesNotContain("evil");
         assertThat(texts(message, "plain_text").get(0))
@@ -71,7 +77,7 @@ final class SlackMessageTest {
             event.put("field" + field, "&".repeat(5000));
         }
 
-        JsonNode message = WebhookFormat.SLACK.body(event);
+        JsonNode message = slack(event);
 
         assertThat(message.path("blocks").size()).isLessThanOrEqualTo(50);
         assertThat(texts(message, "plain_text")).isNotEmpty().allSatisfy(text -> assertThat(text)

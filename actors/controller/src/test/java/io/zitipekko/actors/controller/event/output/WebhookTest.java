@@ -107,7 +107,7 @@ final class WebhookTest {
                     }
                 },
                 0);
-        Webhook webhook = new Webhook("audit", settings, http, SMALL, InstantSource.system());
+        Webhook webhook = new Webhook("audit", settings, http, SMALL, Optional::empty, InstantSource.system());
         closers.add(webhook::close);
         return webhook;
     }
@@ -127,7 +127,7 @@ final class WebhookTest {
                         type, Set.of(), 2, Optional.empty(), Optional.empty(), false, Duration.ofMinutes(5)))
                 .toList();
         var settings = new EventOutputSettings("audit", wanted, settings("127.0.0.1", LOOPBACK, Duration.ofMinutes(1)));
-        closers.add(EventOutput.start(settings, id, bus, InstantSource.system(), () -> leads)::close);
+        closers.add(EventOutput.start(settings, id, bus, InstantSource.system(), () -> leads, Optional::empty)::close);
         return bus;
     }
 

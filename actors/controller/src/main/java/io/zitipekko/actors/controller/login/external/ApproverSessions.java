@@ -1,0 +1,94 @@
+package io.zitipekko.actors.controller.login.external;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.id.SsoProviderId;
+import io.zitipekko.actors.model.type.People;
+import io.zitipekko.actors.model.type.SsoProviders;
+import io.zitipekko.actors.token.InvalidTokenException;
+import io.zitipekko.actors.token.SignedTokens;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The sessions in which people decide access requests in a browser. Each is a signed token of its own type, so every
+ * controller accepts it, and nothing else does. It only names the person: what they may decide is asked at each use.
+ * Thread-safe.
+ */
+public final class ApproverSessions {
+    /** Short, because a logout cannot take a signed token back. */
+    public static final Duration LIFETIME = Duration.ofMinutes(15);
+
+    private static final String TYPE = "approver";
+
+    private final Model model;
+    private final ExternalTokens external;
+    private final SsoLogins logins;
+    private final SignedTokens tokens;
+    private final InstantSource clock;
+
+    public ApproverSessions(Model model, ExternalTokens external, SignedTokens tokens, InstantSource clock) {
+        this.model = model;
+        this.external = external;
+        this.logins = new SsoLogins(model, clock);
+        this.tokens = tokens;
+        this.clock = clock;
+    }
+
+    /**
+     * Spends an ID token, and returns the token of a new session. Creates neither a person nor a device. Fails with
+     * {@link SsoRefusal} or {@link InvalidTokenException}.
+     */
+    public CompletionStage<String> open(String idToken, Proposal.Source source) {
+        return external.verify(idToken).thenCompose(verified -> {
+            SsoProvider provider = SsoProviders.ofSigner(
+                            model.view(), verified.signer().id())
+                    .orElseThrow(() -> new SsoRefusal("the token is not from an SSO provider"));
+            String subject = new SsoClaims(provider, verified.claims()).subject();
+            return logins.logIn(provider, verified, source, (person, view, now) -> {
+                        known(view, provider, subject);
+                        return List.of();
+                    })
+                    .thenApply(stored -> tokens.sign(new JWTClaimsSet.Builder()
+                            .subject(known(model.view(), provider, subject).id().value())
+                            .expirationTime(Date.from(clock.instant().plus(LIFETIME)))
+                            .claim("z_t", TYPE)
+                            .build()));
+        });
+    }
+
+    private static Person known(ModelView view, SsoProvider provider, String subject) {
+        return People.bySubject(view, provider.id().value(), subject)
+                .orElseThrow(() ->
+                        new SsoRefusal("this network does not know you yet: join it once with 'ziti-pekko up URL'"));
+    }
+
+    /** The person of a session, as long as they could log in again. */
+    public Optional<Person> person(String token) {
+        JWTClaimsSet claims;
+        try {
+            claims = tokens.verify(token);
+        } catch (InvalidTokenException forgedOrExpired) {
+            return Optional.empty();
+        }
+        if (!TYPE.equals(claims.getClaim("z_t"))) {
+            return Optional.empty();
+        }
+        ModelView view = model.view();
+        return view.get(People.TYPE, new PersonId(claims.getSubject()))
+                .filter(person -> !person.blocked())
+                .filter(person -> Optional.ofNullable(person.providerId())
+                        .flatMap(id -> view.get(SsoProviders.TYPE, new SsoProviderId(id)))
+                        .filter(provider -> SsoLogins.mayJoin(provider, person))
+                        .isPresent());
+    }
+}

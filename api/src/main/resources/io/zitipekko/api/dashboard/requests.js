@@ -1,0 +1,37 @@
+// Access requests, and who may make them. The rows' types are RequestRow.java and a record of AccessTables.java.
+import { named, tags, to } from './cells.js';
+import { time } from './dom.js';
+import { table } from './table.js';
+
+/**
+ * @template R
+ * @typedef {import('./table.js').Column<R>} Column
+ */
+/** @typedef {import('./cells.js').Names} Names */
+/** @typedef {{id: string, who: import('./access.js').Who, device: string, service: string, duration: string, reason: string, askedAt: string, expiresAt: string, status: string, decidedBy: string, comment: string}} Request */
+
+/** @type {Column<Request>[]} */
+export const WISH = [['For', (row) => row.duration], ['Reason', (row) => named(row.reason)], ['Asked', (row) => time(row.askedAt)]];
+
+export function pendingRequests() {
+  /** @type {Column<Request>[]} */
+  const columns = [
+    ['Who', ({ who }) => to(who.kind, who.name)],
+    ['Service', (row) => to('service', row.service)],
+    ...WISH,
+    ['Request', (row) => named(row.id, 'address'), 'end'],
+  ];
+  return table({ title: 'Pending requests', source: 'requests', limit: 5, hint: 'Search', columns });
+}
+
+/** @param {string} service */
+export function whoMayAsk(service) {
+  /** @type {Column<{policy: string, requesters: Names, approvers: Names, longest: string}>[]} */
+  const columns = [
+    ['Who', (row) => tags(row.requesters)],
+    ['Approvers', (row) => (row.approvers.total > 0 ? tags(row.approvers) : 'Only administrators')],
+    ['For at most', (row) => row.longest],
+    ['Policy', (row) => named(row.policy)],
+  ];
+  return table({ title: 'Who may ask', source: 'ask', parameters: { service }, limit: 10, columns });
+}
