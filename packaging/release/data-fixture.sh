@@ -138,6 +138,8 @@ curl -sS --fail -o /dev/null --cacert pki/root-ca/certs/root-ca.chain.pem "$(jq 
 # Stores: people devices own-ends
 "$ziti" invite --person carol --group engineering 2>&1 | grep -oE 'ey[A-Za-z0-9_.-]{100,}' | head -n 1 >carol.jwt
 "$ziti" up carol.jwt --home "$work/carol" --enroll-only >carol.enroll 2>&1
+# Stores: grants
+"$ziti" grant person:carol web --for 90d --reason "data fixture" >/dev/null
 # Stores: retired-keys
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=stolen -days 1 -keyout stolen.key -out stolen.pem 2>/dev/null
 "$ziti" pki retire stolen.pem >/dev/null

@@ -1,5 +1,6 @@
 package io.zitipekko.api.management;
 
+import io.zitipekko.api.management.policy.GrantResource;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -124,6 +125,7 @@ public final class ManagementApi {
                         new EnrollmentKeyResource(context),
                         new PersonResource(context),
                         new JoinRuleResource(context),
+ new GrantResource(context),
                         new AuthPolicyResource(context),
                         new ExternalJwtSignerResource(context),
                         new SsoProviderResource(context),

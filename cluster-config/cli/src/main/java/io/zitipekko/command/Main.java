@@ -1,5 +1,6 @@
 package io.zitipekko.command;
 
+import io.zitipekko.command.edge.access.GrantCommand;
 import io.zitipekko.command.application.HostCommand;
 import io.zitipekko.command.application.ProxyCommand;
 import io.zitipekko.command.cluster.AgentCommand;
@@ -82,6 +83,7 @@ import picocli.CommandLine.Command;
     PingCommand.class,
     StatusCommand.class,
     HistoryCommand.class,
+    GrantCommand.class,
     RevokeCommand.class,
     AgentCommand.class,
     ExposeCommand.class,
@@ -103,7 +105,7 @@ public final class Main {
 
     /** The commands that use the saved login. */
     private static final Set<String> ADMINISTRATION = Set.of(
-            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status history revoke export plan apply pki"
+            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status history grant revoke export plan apply pki"
                     .split(" "));
 
     static {

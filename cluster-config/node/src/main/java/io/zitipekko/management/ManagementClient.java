@@ -54,6 +54,7 @@ public final class ManagementClient {
             "authenticators",
             "circuits",
             "enrollments",
+            "grants",
             "links",
             "revocations",
             "sessions",

@@ -212,6 +212,32 @@ final class ResumeIT {
     }
 
     @Test
+    void aConnectionWhoseGrantExpiresWhileItWaitsDoesNotResume() {
+        host("host-of-gil", "gils", RESUMING);
+        ZitiContext gil = overlay.connect(overlay.network().enrollIdentity("gil"), RESUMING);
+        ObjectNode grant = JSON.createObjectNode().put("identityId", overlay.identityId("gil")).put("serviceId", overlay.management().resolve("services", "gils")).put("reason", "test");
+        String longer = overlay.management().create("grants", grant.put("durationSeconds", 3600)).path("id").asText();
+        OverlayCircuit circuit = echoing(gil, "gils");
+
+        // Both, because a grant gives each router of its service.
+        overlay.network().stopRouter(CLIENT_ROUTER);
+        overlay.network().stopRouter(HOST_ROUTER);
+        try {
+            await().atMost(PATIENCE).until(() -> !waiting(gil).reconnecting().isEmpty());
+            overlay.management().create("grants", grant.put("durationSeconds", 1));
+            overlay.management().delete("grants", longer);
+            await().atMost(PATIENCE).until(() -> overlay.management().get("grants").isEmpty());
+        } finally {
+            overlay.network().startRouter(HOST_ROUTER);
+            overlay.network().startRouter(CLIENT_ROUTER);
+        }
+
+        circuit.assertEnds("its grant has expired");
+        assertThat(waiting(gil).counts().lost()).isEqualTo(Map.of(Lost.ACCESS_LOST, 1L));
+        overlay.network().awaitMesh();
+    }
+
+    @Test
     void aHostWhoseMachineClosesItsChannelIsNotWaitedFor() {
         ZitiContext client = client("frank");
         OverlayCircuit circuit = echoing(client, ECHO);

@@ -1,5 +1,6 @@
 package io.zitipekko.api.management.network;
 
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
@@ -30,7 +31,7 @@ import org.roaringbitmap.RoaringBitmap;
 /**
  * Who may dial and bind which services in one state. The model's index answers for one pair, which is too slow for all pairs of
  * two states. Here the policies are merged by role, so that an identity's services are a few unions of bitmaps, however many
- * policies there are. Not thread-safe.
+ * policies there are. Grants do not count, so that a file's tests give the same result at any time. Not thread-safe.
  */
 final class AccessMatrix {
     private static final int MAX_CACHED = 1000;
@@ -38,9 +39,9 @@ final class AccessMatrix {
     private final ModelView view;
     private final Numbers numbers;
     private final Members services = new Members();
-    private final Map<PolicyType, Grants> unchecked = new EnumMap<>(PolicyType.class);
-    private final Map<PolicyType, Grants> checked = new EnumMap<>(PolicyType.class);
-    private final Grants routersOfIdentities = new Grants();
+    private final Map<PolicyType, Rules> unchecked = new EnumMap<>(PolicyType.class);
+    private final Map<PolicyType, Rules> checked = new EnumMap<>(PolicyType.class);
+    private final Rules routersOfIdentities = new Rules();
     private final List<RoaringBitmap> servicesOfRouters = new ArrayList<>();
     private final Map<RoaringBitmap, RoaringBitmap> servicesOverRouters = new HashMap<>();
 
@@ -85,6 +86,9 @@ final class AccessMatrix {
                 .filter(Section::isOfEdge)
                 .forEach(service -> services.add(numbers.of(service.name()), service.id(), service.roleAttributes()));
         for (ServicePolicy policy : view.all(ServicePolicies.TYPE)) {
+            if (Grants.owns(policy)) {
+                continue;
+            }
             boolean free = view.policies().selectedPostureChecks(policy.id()).isEmpty();
             grants(free ? unchecked : checked, policy.type())
                     .add(
@@ -92,7 +96,7 @@ final class AccessMatrix {
                             policy.semantic(),
                             services.select(policy.serviceRoles(), policy.semantic()));
         }
-        Grants carried = new Grants();
+        Rules carried = new Rules();
         for (ServiceEdgeRouterPolicy policy : view.all(ServiceEdgeRouterPolicies.TYPE)) {
             carried.add(
                     policy.edgeRouterRoles(),
@@ -114,8 +118,8 @@ final class AccessMatrix {
         }
     }
 
-    private static Grants grants(Map<PolicyType, Grants> byType, PolicyType type) {
-        return byType.computeIfAbsent(type, first -> new Grants());
+    private static Rules grants(Map<PolicyType, Rules> byType, PolicyType type) {
+        return byType.computeIfAbsent(type, first -> new Rules());
     }
 
     ModelView view() {
@@ -202,7 +206,7 @@ final class AccessMatrix {
     }
 
     /** What policies give to the entities on one of their sides. */
-    private static final class Grants {
+    private static final class Rules {
         /** Up to this number, a role shares the bitmaps of its policies instead of having a copy. */
         private static final int SHARED = 4;
 

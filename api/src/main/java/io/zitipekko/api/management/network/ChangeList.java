@@ -1,5 +1,7 @@
 package io.zitipekko.api.management.network;
 
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.type.Grants;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -96,8 +98,9 @@ final class ChangeList {
                 .map(entity -> new Stored<>(section, entity))
                 .orElse(null);
         Entity either = is != null ? is.entity() : was != null ? was.entity() : null;
-        // The identity and the policy of a router's tunneler come and go with it.
+        // The identity and the policy of a router's tunneler come and go with it, and so does the policy of a grant.
         boolean implied = either == null
+ || either instanceof ServicePolicy policy && Grants.owns(policy)
                 || either instanceof EdgeRouterPolicy && either.meta().system()
                 || (was == null || is == null)
                         && either instanceof Identity twin
@@ -206,7 +209,7 @@ final class ChangeList {
     }
 
     private static ArrayNode names(ModelView view, Service service, PolicyType type, Predicate<Identity> wanted) {
-        return Shapes.texts(view.policies().identities(service.id(), type).stream()
+        return Shapes.texts(view.policies().withoutGrants().identities(service.id(), type).stream()
                 .flatMap(id -> view.get(Identities.TYPE, id).stream())
                 .filter(wanted)
                 .limit(5)

@@ -158,7 +158,7 @@ final class FileTests {
                         : "no " + Words.of(test.type()) + " policy selects " + pair;
             }
             if (!test.may() && rights.granted().contains(number)) {
-                return view.policies().grants(identity.id(), service.id(), test.type()).stream()
+                return view.policies().withoutGrants().grants(identity.id(), service.id(), test.type()).stream()
                                 .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
                                 .map(policy -> "policy '" + policy.name() + "'")
                                 .findFirst()

@@ -17,7 +17,7 @@ public record EntityKind(String collection, boolean fabric) {
     /** The kinds that the help names. */
     public static final String LISTED =
             "api-sessions, auth-policies, authenticators, cas, circuits, config-types, configs, controllers,"
-                    + " edge-router-policies, edge-routers, enrollments, ext-jwt-signers, groups, identities, links, people, posture-checks,"
+                    + " edge-router-policies, edge-routers, enrollments, ext-jwt-signers, grants, groups, identities, links, people, posture-checks,"
                     + " revocations, service-edge-router-policies, service-policies, services, sessions, summary,"
                     + " terminators, transit-routers";
 

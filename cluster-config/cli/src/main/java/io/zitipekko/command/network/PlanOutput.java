@@ -46,14 +46,34 @@ final class PlanOutput {
             printConnections();
             println("");
         }
+        // Scripts compare the output of a plan without changes.
+        Consumer<String> out = hasChanges() ? PlanOutput::println : line -> System.err.println(TerminalText.line(line));
+        printGrants(out);
         if (isLifted()) {
-            // Scripts compare the output of a plan without changes.
-            Consumer<String> out =
-                    hasChanges() ? PlanOutput::println : line -> System.err.println(TerminalText.line(line));
             out.accept("Verification is lifted by identities that 'up' has not enrolled:");
             printEffect(report.path("lifted"), "! %s may %s %s without proof", out);
             out.accept("");
         }
+    }
+
+    private void printGrants(Consumer<String> out) {
+        JsonNode grants = report.path("grants");
+        if (grants.path("count").asLong() == 0) {
+            return;
+        }
+        out.accept("Grants:");
+        for (JsonNode grant : grants.path("items")) {
+            String holder = grant.path("holder").asText();
+            String service = grant.path("service").asText();
+            out.accept(grant.path("ends").asBoolean()
+                    ? "  - " + holder + " loses the grant for " + service
+                    : "    " + holder + " may dial " + service + " until " + grant.path("expiresAt").asText());
+        }
+        long unlisted = grants.path("count").asLong() - grants.path("items").size();
+        if (unlisted > 0) {
+            out.accept("    and " + unlisted + " more: see 'list grants'");
+        }
+        out.accept("");
     }
 
     boolean isLifted() {

@@ -93,9 +93,9 @@ class ReleasedDataFoldersTest {
 
     /**
      * The types that the script does not store. A strict network refuses the legacy logins whose sessions the fixtures
-     * hold. The script has no steps for grants and requests yet.
+     * hold. The script has no steps for requests yet.
      */
-    private static final Set<String> EXCUSED = Set.of("strict-modes", "grants", "access-requests", "request-policies");
+    private static final Set<String> EXCUSED = Set.of("strict-modes", "access-requests", "request-policies");
 
     @TempDir
     Path data;

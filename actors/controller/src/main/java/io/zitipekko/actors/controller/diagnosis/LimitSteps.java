@@ -105,7 +105,7 @@ record LimitSteps(
         }
         // Routers report connections some seconds late.
         return identities.status(identity.id()).thenApply(status -> Stream.concat(
-                        status.routers().stream(), view.policies().routers(identity.id()).stream())
+                        status.routers().stream(), view.policies().routersWithGrants(identity.id()).stream())
                 .distinct()
                 .toList());
     }

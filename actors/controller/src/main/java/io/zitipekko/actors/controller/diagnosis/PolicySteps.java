@@ -5,6 +5,11 @@ import static io.zitipekko.actors.controller.diagnosis.Step.Kind.BIND_POLICY;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.DIAL_POLICY;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.HOST;
 
+import java.util.stream.Collectors;
+import io.zitipekko.transport.refusal.PlainText;
+import java.time.temporal.ChronoUnit;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
@@ -56,7 +61,16 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         String what = quoted(identity.name()) + " dial " + quoted(service.name());
         List<ServicePolicyId> grants = view.policies().grants(identity.id(), service.id(), PolicyType.DIAL);
         if (may(identity, PolicyType.DIAL)) {
-            return DIAL_POLICY.ok("policy " + policies(grants.stream()) + " lets " + what);
+            List<ServicePolicyId> standing = view.policies().withoutGrants().grants(identity.id(), service.id(), PolicyType.DIAL);
+            Optional<String> timed = grants.stream()
+                    .flatMap(id -> Grants.ofPolicy(view, id).stream())
+                    .max(Comparator.comparing(Grant::expiresAt))
+                    .map(grant -> "a grant by " + quoted(grant.grantedBy()) + " lets " + what + " until "
+                            + grant.expiresAt().truncatedTo(ChronoUnit.SECONDS) + ": " + PlainText.of(grant.reason()));
+            return DIAL_POLICY.ok(Stream.concat(
+                            standing.isEmpty() ? Stream.empty() : Stream.of("policy " + policies(standing.stream()) + " lets " + what),
+                            timed.stream())
+                    .collect(Collectors.joining("; ")));
         }
         Step fault = DIAL_POLICY.failed(
                 "no Dial policy " + (grants.isEmpty() ? "" : "without posture checks ") + "lets " + what);
@@ -83,16 +97,20 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
                         .isPresent();
     }
 
-    private List<EdgeRouter> allowed(Identity identity) {
+    private List<EdgeRouter> allowed(Identity identity, PolicyType type) {
         return candidates(identity)
-                .filter(router -> view.policies().mayUse(identity.id(), service.id(), router.id()))
+                .filter(router -> view.policies().mayUse(identity.id(), service.id(), router.id(), type))
                 .sorted(Comparator.comparing(EdgeRouter::name))
                 .toList();
     }
 
-    /** The routers over which the identity can reach the service now, by name. */
+    /** The routers over which the identity can dial the service now, by name. */
     List<RouterId> usable(Identity identity) {
-        return allowed(identity).stream()
+        return usable(identity, PolicyType.DIAL);
+    }
+
+    private List<RouterId> usable(Identity identity, PolicyType type) {
+        return allowed(identity, type).stream()
                 .filter(router -> serves(router, identity))
                 .map(EdgeRouter::id)
                 .toList();
@@ -101,11 +119,12 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
     /** @param kind the routers of the dialer and those of a host are different steps */
     Step routers(Step.Kind kind, Identity identity) {
         String both = quoted(identity.name()) + " and " + quoted(service.name());
-        List<RouterId> usable = usable(identity);
+        PolicyType type = kind == HOST ? PolicyType.BIND : PolicyType.DIAL;
+        List<RouterId> usable = usable(identity, type);
         if (!usable.isEmpty()) {
             return kind.ok("online for " + both + ": " + Names.routers(view, usable));
         }
-        List<EdgeRouter> allowed = allowed(identity);
+        List<EdgeRouter> allowed = allowed(identity, type);
         Optional<EdgeRouter> away = allowed.stream()
                 .filter(router ->
                         !router.trusted() || fabric.router(router.id()).isEmpty())
@@ -119,7 +138,7 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         if (!allowed.isEmpty()) {
             text = "no router of " + both + " has an edge listener: "
                     + Names.some(allowed.stream().map(EdgeRouter::name));
-        } else if (own.isEmpty()) {
+        } else if (own.isEmpty() && !(type == PolicyType.DIAL && view.policies().hasGrant(identity.id(), service.id()))) {
             text = "no edge router policy gives " + quoted(identity.name()) + " a router";
         } else if (ofService.isEmpty()) {
             text = "no service edge router policy gives " + quoted(service.name()) + " a router";

@@ -112,7 +112,7 @@ public final class AutoVerification {
      * Whether another program may log in as the identity. None can as one that is only invited, or that an administrator has
      * disabled.
      */
-    private boolean lifts(IdentityId id) {
+    public boolean lifts(IdentityId id) {
         Identity identity = view.get(Identities.TYPE, id).orElse(null);
         if (identity == null || identity.disabled(Instant.MAX)) {
             return false;

@@ -1,0 +1,38 @@
+package io.zitipekko.api.management.network;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.type.Grants;
+import io.zitipekko.actors.model.type.ReservedAttributes;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The grants that a plan leaves alone, and those that end with a service or an identity that it deletes. */
+record PlannedGrants(ModelView before, ModelView after) {
+    private static final int FEW = 10;
+    private static final int MOST = 1000;
+
+    /** @param concerned selects the services whose remaining grants are listed, by name */
+    void addTo(ObjectNode report, Predicate<String> concerned, boolean all) {
+        List<Grant> grants = before.all(Grants.TYPE).stream()
+                .filter(grant -> !before.expiredGrants().containsKey(grant.id()))
+                .filter(grant -> !stays(grant) || concerned.test(Grants.serviceName(before, grant)))
+                .sorted(Comparator.comparing(this::stays).thenComparing(Grant::expiresAt))
+                .toList();
+        ArrayNode listed = report.putObject("grants").put("count", grants.size()).putArray("items");
+        grants.stream().limit(all ? MOST : FEW).forEach(grant -> listed.addObject()
+                .put("id", grant.id().value())
+                .put("holder", (grant.personId() == null ? "" : ReservedAttributes.PERSON) + Grants.holderName(before, grant))
+                .put("service", Grants.serviceName(before, grant))
+                .put("expiresAt", grant.expiresAt().truncatedTo(ChronoUnit.SECONDS).toString())
+                .put("ends", !stays(grant)));
+    }
+
+    private boolean stays(Grant grant) {
+        return after.get(Grants.TYPE, grant.id()).isPresent();
+    }
+}

@@ -1,0 +1,177 @@
+package io.zitipekko.api.management.policy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.id.GrantId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.type.Grants;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.api.entity.Shapes;
+import io.zitipekko.api.entity.Symbols;
+import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.http.answer.ApiResponse;
+import io.zitipekko.api.http.caller.Access;
+import io.zitipekko.api.http.caller.Caller;
+import io.zitipekko.api.management.entity.EntityResource;
+import io.zitipekko.api.management.entity.Fields;
+import io.zitipekko.api.management.entity.ManagementContext;
+import io.zitipekko.api.management.entity.Reading;
+import io.zitipekko.api.query.SymbolTable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Grants. Administrators create, extend and end them. OpenZiti has no such resource. */
+public final class GrantResource extends EntityResource<Grant> {
+    private static final String COLLECTION = "grants";
+    private static final String DURATION = "durationSeconds";
+    private static final int FEW = 5;
+    private static final SymbolTable<Grant> SYMBOLS = Symbols.<Grant>base()
+            .string("personId", grant -> Objects.toString(grant.personId(), null))
+            .string("identityId", grant -> Objects.toString(grant.identityId(), null))
+            .string("serviceId", grant -> grant.serviceId().value())
+            .composite("holderName", (grant, view) -> Grants.holderName(view, grant))
+            .composite("serviceName", (grant, view) -> Grants.serviceName(view, grant))
+            .datetime("expiresAt", Grant::expiresAt)
+            .string("reason", Grant::reason)
+            .string("grantedBy", Grant::grantedBy)
+            .build();
+
+    public GrantResource(ManagementContext context) {
+        super(context, COLLECTION, action -> action == Access.Action.READ ? Access.permission("grant", action) : Access.ADMIN, Grants.TYPE, SYMBOLS, List.of());
+    }
+
+    @Override
+    public void addTo(ApiRoutes.Builder routes) {
+        addReadsTo(routes);
+        routes.post(COLLECTION, Access.ADMIN, this::add)
+                .post(COLLECTION + "/{id}/extend", Access.ADMIN, this::extend)
+                .delete(COLLECTION + "/{id}", Access.ADMIN, this::delete);
+    }
+
+    @Override
+    protected void describe(Grant grant, ObjectNode out, Reading reading) {
+        ModelView view = reading.view();
+        out.put(grant.personId() == null ? "identityId" : "personId", grant.holder().value())
+                .put("holderName", Grants.holderName(view, grant))
+                .put("serviceId", grant.serviceId().value())
+                .put("serviceName", Grants.serviceName(view, grant))
+                .put("expiresAt", Json.date(grant.expiresAt()))
+                .put("isExpired", view.expiredGrants().containsKey(grant.id()))
+                .put("reason", grant.reason())
+                .put("grantedBy", grant.grantedBy())
+                .put("grantedById", grant.grantedById())
+                .put("requestId", grant.requestId());
+        // Whoever ends a grant must know that the access stays.
+        out.set("alsoAllowedBy", Shapes.texts(identities(grant, view)
+                .flatMap(id -> view.policies().grants(id, grant.serviceId(), PolicyType.DIAL).stream())
+                .filter(id -> Grants.ofPolicy(view, id).filter(other -> other.holder().equals(grant.holder())).isEmpty())
+                .distinct()
+                .limit(FEW)
+                .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
+                .map(ServicePolicy::name)
+                .toList()));
+    }
+
+    private static Stream<IdentityId> identities(Grant grant, ModelView view) {
+        return view.policies().selectedIdentities(grant.policyId()).stream();
+    }
+
+    /** The grant without its author. */
+    @Override
+    protected Grant read(Fields<Grant> fields, String id, Instant now) {
+        if (fields.has("personId") == fields.has("identityId")) {
+            throw ApiErrors.couldNotValidate("personId", "either personId or identityId is required", null);
+        }
+        if (fields.has(DURATION) == fields.has("expiresAt")) {
+            throw ApiErrors.couldNotValidate(DURATION, "either " + DURATION + " or expiresAt is required", null);
+        }
+        return new Grant(
+                new GrantId(id),
+                fields.meta(now),
+                fields.has("personId") ? id(fields, "personId", PersonId::new) : null,
+                fields.has("identityId") ? id(fields, "identityId", IdentityId::new) : null,
+                id(fields, "serviceId", ServiceId::new),
+                fields.has(DURATION) ? now.plus(duration(fields)) : fields.required("expiresAt", value -> Fields.date("expiresAt", value), Grant::expiresAt),
+                fields.requiredText("reason", Grant::reason),
+                "",
+                "",
+                null);
+    }
+
+    private static <I> I id(Fields<Grant> fields, String name, Function<String, I> make) {
+        return Fields.id(name, fields.requiredText(name, grant -> ""), make);
+    }
+
+    private static Duration duration(Fields<Grant> fields) {
+        long seconds = fields.required(DURATION, value -> Fields.integer(DURATION, value), grant -> 0L);
+        if (seconds < 1 || seconds > Grants.LONGEST.toSeconds()) {
+            throw ApiErrors.couldNotValidate(DURATION, "a grant lasts from 1 second to " + Grants.LONGEST.toDays() + " days. For longer access, use a policy", seconds);
+        }
+        return Duration.ofSeconds(seconds);
+    }
+
+    private CompletionStage<ApiResponse> add(RequestContext request) {
+        Caller caller = request.requireCaller();
+        Grant grant = read(Fields.create(request.jsonObject()), context.ids().next(), request.now())
+                .withGrantedById(caller.identityId().value())
+                .withGrantedBy(caller.name());
+        return context.writes().put(request.author(), Grants.create(grant)).thenApply(commit -> {
+            // The commit's state has the grant, however short it is.
+            ModelView view = commit.after();
+            ObjectNode out = json(grant, new Reading(view, context.fabric(), request.now(), request.caller()));
+            out.set("withoutProof", Shapes.texts(withoutProof(grant, view)));
+            return ApiResponse.ok(out).withStatus(201);
+        });
+    }
+
+    /** The identities that the service's verification may refuse, and that a policy would have let in without proof. */
+    private static List<String> withoutProof(Grant grant, ModelView view) {
+        AutoVerification rule = new AutoVerification(view);
+        Service service = view.get(Services.TYPE, grant.serviceId()).orElse(null);
+        if (service == null || !AutoVerification.isOn(view, service)) {
+            return List.of();
+        }
+        List<String> names = identities(grant, view)
+                .filter(rule::lifts)
+                .limit(FEW)
+                .flatMap(id -> view.get(Identities.TYPE, id).stream())
+                .map(Identity::name)
+                .toList();
+        return !names.isEmpty() && rule.demandsProof(service, PolicyType.DIAL, "") ? names : List.of();
+    }
+
+    private CompletionStage<ApiResponse> extend(RequestContext request) {
+        Duration more = duration(Fields.create(request.jsonObject()));
+        return change(request, before -> {
+                    if (context.model().view().expiredGrants().containsKey(before.id())) {
+                        throw ApiErrors.notFound("grant '" + before.id() + "' has expired: create another one");
+                    }
+                    Grant after = before.withMeta(before.meta().updated(request.now(), before.meta().tags()))
+                            .withExpiresAt(before.expiresAt().plus(more));
+                    return List.of(new Change.Put<>(Grants.TYPE, after, before));
+                })
+                .thenApply(done -> {
+                    Reading reading = context.reading(request);
+                    return ApiResponse.ok(json(existing(reading.view(), request), reading));
+                });
+    }
+}
