@@ -3,6 +3,7 @@ package io.zitipekko.bench;
 import io.zitipekko.bench.cluster.ClusterBench;
 import io.zitipekko.bench.cluster.FaultBench;
 import io.zitipekko.bench.control.BindBench;
+import io.zitipekko.bench.control.GrantsBench;
 import io.zitipekko.bench.control.ListBench;
 import io.zitipekko.bench.control.LoginBench;
 import io.zitipekko.bench.control.ManyIdentitiesBench;
@@ -57,6 +58,7 @@ final class Benches {
             new FleetBench(),
             new ManyIdentitiesBench(),
             new PeopleBench(),
+            new GrantsBench(),
             new DelayBench(),
             new PathsBench(),
             new SessionsBench(),

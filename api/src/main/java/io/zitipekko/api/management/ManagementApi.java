@@ -1,6 +1,5 @@
 package io.zitipekko.api.management;
 
-import io.zitipekko.api.management.policy.GrantResource;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -38,6 +37,7 @@ import io.zitipekko.api.management.identity.PeopleActions;
 import io.zitipekko.api.management.identity.PersonResource;
 import io.zitipekko.api.management.network.NetworkRoutes;
 import io.zitipekko.api.management.policy.EdgeRouterPolicyResource;
+import io.zitipekko.api.management.policy.GrantResource;
 import io.zitipekko.api.management.policy.PostureCheckResource;
 import io.zitipekko.api.management.policy.RoleAttributeLists;
 import io.zitipekko.api.management.policy.ServiceEdgeRouterPolicyResource;
@@ -125,7 +125,7 @@ public final class ManagementApi {
                         new EnrollmentKeyResource(context),
                         new PersonResource(context),
                         new JoinRuleResource(context),
- new GrantResource(context),
+                        new GrantResource(context),
                         new AuthPolicyResource(context),
                         new ExternalJwtSignerResource(context),
                         new SsoProviderResource(context),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.bench.circuit.HeldCircuit;
+import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.login.LoginKind;
@@ -11,7 +12,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,13 +46,14 @@ final class HoldTasks {
     private final Application application;
     private final List<HeldCircuit> held = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
+    private final List<ZitiContext> logins = new ArrayList<>();
 
     HoldTasks(Application application) {
         this.application = application;
     }
 
     Map<String, AgentTask> byName() {
-        return Map.of(
+        Map<String, AgentTask> tasks = new HashMap<>(Map.of(
                 "hold", this::hold,
                 "stall", this::stall,
                 "held", this::held,
@@ -58,7 +62,10 @@ final class HoldTasks {
                 "ended", this::ended,
                 "leave", this::leave,
                 "dial-again", this::dialAgain,
-                "dial-until", this::dialUntil);
+                "dial-until", this::dialUntil));
+        tasks.put("hold-as", this::holdAs);
+        tasks.put("held-ended", this::heldEnded);
+        return tasks;
     }
 
     /** Opens {@code circuits} circuits to {@code service} and keeps them. */
@@ -69,6 +76,31 @@ final class HoldTasks {
             held.add(circuit);
             return circuit.connected();
         });
+    }
+
+    /** Logs in as {@code identity} (file) until {@code leave}, and keeps one circuit to each of {@code services}. */
+    private void holdAs(JsonNode arguments, ObjectNode answer) throws Exception {
+        ZitiContext ziti = Application.await(
+                application.login(Path.of(arguments.path("identity").asText()), LoginKind.AUTOMATIC));
+        logins.add(ziti);
+        JsonNode services = arguments.path("services");
+        Application.awaitAll(services.size(), i -> {
+            HeldCircuit circuit = HeldCircuit.dial(
+                    application.system(), ziti, services.path(i).asText());
+            held.add(circuit);
+            return circuit.connected();
+        });
+    }
+
+    /** Waits at most {@code millis} until all held circuits have ended. Answers the times of the {@code first} and the {@code last}. */
+    private void heldEnded(JsonNode arguments, ObjectNode answer) throws Exception {
+        List<CompletableFuture<Long>> ends =
+                held.stream().map(HeldCircuit::closedAt).toList();
+        CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new))
+                .get(arguments.path("millis").asLong(), TimeUnit.MILLISECONDS);
+        LongSummaryStatistics times =
+                ends.stream().mapToLong(CompletableFuture::join).summaryStatistics();
+        answer.put("first", times.getMin()).put("last", times.getMax());
     }
 
     /**
@@ -191,6 +223,8 @@ final class HoldTasks {
         List<Member> each = List.copyOf(members);
         members.clear();
         Application.awaitAll(each.size(), i -> each.get(i).leaving().get().handle((done, failure) -> i));
+        Application.awaitAll(logins.size(), i -> logins.get(i).close());
+        logins.clear();
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.zitipekko.command;
 
-import io.zitipekko.command.edge.access.GrantCommand;
 import io.zitipekko.command.application.HostCommand;
 import io.zitipekko.command.application.ProxyCommand;
 import io.zitipekko.command.cluster.AgentCommand;
@@ -8,6 +7,7 @@ import io.zitipekko.command.cluster.OpsCommand;
 import io.zitipekko.command.create.CreateFileCommand;
 import io.zitipekko.command.edge.DeleteEntities;
 import io.zitipekko.command.edge.EdgeCommand;
+import io.zitipekko.command.edge.access.GrantCommand;
 import io.zitipekko.command.edge.access.RevokeCommand;
 import io.zitipekko.command.edge.diagnosis.ExplainCommand;
 import io.zitipekko.command.edge.diagnosis.PingCommand;

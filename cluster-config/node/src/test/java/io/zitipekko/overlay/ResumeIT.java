@@ -215,8 +215,14 @@ final class ResumeIT {
     void aConnectionWhoseGrantExpiresWhileItWaitsDoesNotResume() {
         host("host-of-gil", "gils", RESUMING);
         ZitiContext gil = overlay.connect(overlay.network().enrollIdentity("gil"), RESUMING);
-        ObjectNode grant = JSON.createObjectNode().put("identityId", overlay.identityId("gil")).put("serviceId", overlay.management().resolve("services", "gils")).put("reason", "test");
-        String longer = overlay.management().create("grants", grant.put("durationSeconds", 3600)).path("id").asText();
+        ObjectNode grant = JSON.createObjectNode()
+                .put("identityId", overlay.identityId("gil"))
+                .put("serviceId", overlay.management().resolve("services", "gils"))
+                .put("reason", "test");
+        String longer = overlay.management()
+                .create("grants", grant.put("durationSeconds", 3600))
+                .path("id")
+                .asText();
         OverlayCircuit circuit = echoing(gil, "gils");
 
         // Both, because a grant gives each router of its service.
@@ -226,7 +232,8 @@ final class ResumeIT {
             await().atMost(PATIENCE).until(() -> !waiting(gil).reconnecting().isEmpty());
             overlay.management().create("grants", grant.put("durationSeconds", 1));
             overlay.management().delete("grants", longer);
-            await().atMost(PATIENCE).until(() -> overlay.management().get("grants").isEmpty());
+            await().atMost(PATIENCE)
+                    .until(() -> overlay.management().get("grants").isEmpty());
         } finally {
             overlay.network().startRouter(HOST_ROUTER);
             overlay.network().startRouter(CLIENT_ROUTER);

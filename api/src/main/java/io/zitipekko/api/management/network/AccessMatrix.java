@@ -1,6 +1,5 @@
 package io.zitipekko.api.management.network;
 
-import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
@@ -15,6 +14,7 @@ import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;

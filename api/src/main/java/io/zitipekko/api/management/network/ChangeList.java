@@ -1,7 +1,5 @@
 package io.zitipekko.api.management.network;
 
-import io.zitipekko.actors.model.entity.ServicePolicy;
-import io.zitipekko.actors.model.type.Grants;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,9 +12,11 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.api.entity.Shapes;
@@ -100,7 +100,7 @@ final class ChangeList {
         Entity either = is != null ? is.entity() : was != null ? was.entity() : null;
         // The identity and the policy of a router's tunneler come and go with it, and so does the policy of a grant.
         boolean implied = either == null
- || either instanceof ServicePolicy policy && Grants.owns(policy)
+                || either instanceof ServicePolicy policy && Grants.owns(policy)
                 || either instanceof EdgeRouterPolicy && either.meta().system()
                 || (was == null || is == null)
                         && either instanceof Identity twin

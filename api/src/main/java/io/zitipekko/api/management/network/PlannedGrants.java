@@ -23,12 +23,17 @@ record PlannedGrants(ModelView before, ModelView after) {
                 .filter(grant -> !stays(grant) || concerned.test(Grants.serviceName(before, grant)))
                 .sorted(Comparator.comparing(this::stays).thenComparing(Grant::expiresAt))
                 .toList();
-        ArrayNode listed = report.putObject("grants").put("count", grants.size()).putArray("items");
+        ArrayNode listed =
+                report.putObject("grants").put("count", grants.size()).putArray("items");
         grants.stream().limit(all ? MOST : FEW).forEach(grant -> listed.addObject()
                 .put("id", grant.id().value())
-                .put("holder", (grant.personId() == null ? "" : ReservedAttributes.PERSON) + Grants.holderName(before, grant))
+                .put(
+                        "holder",
+                        (grant.personId() == null ? "" : ReservedAttributes.PERSON) + Grants.holderName(before, grant))
                 .put("service", Grants.serviceName(before, grant))
-                .put("expiresAt", grant.expiresAt().truncatedTo(ChronoUnit.SECONDS).toString())
+                .put(
+                        "expiresAt",
+                        grant.expiresAt().truncatedTo(ChronoUnit.SECONDS).toString())
                 .put("ends", !stays(grant)));
     }
 

@@ -411,8 +411,10 @@ final class Planner {
         }
         access.addTo(report, lost, before);
         // A command about one service says nothing about the others.
-        boolean whole = file.name() != null || (exposed.isEmpty() && request.unexpose().isEmpty());
-        new PlannedGrants(before, after).addTo(report, service -> whole || file.declares(Sections.SERVICES, service), request.all());
+        boolean whole =
+                file.name() != null || (exposed.isEmpty() && request.unexpose().isEmpty());
+        new PlannedGrants(before, after)
+                .addTo(report, service -> whole || file.declares(Sections.SERVICES, service), request.all());
         new LiftedVerification(before, after)
                 .addTo(
                         report,

@@ -56,7 +56,13 @@ public final class GrantResource extends EntityResource<Grant> {
             .build();
 
     public GrantResource(ManagementContext context) {
-        super(context, COLLECTION, action -> action == Access.Action.READ ? Access.permission("grant", action) : Access.ADMIN, Grants.TYPE, SYMBOLS, List.of());
+        super(
+                context,
+                COLLECTION,
+                action -> action == Access.Action.READ ? Access.permission("grant", action) : Access.ADMIN,
+                Grants.TYPE,
+                SYMBOLS,
+                List.of());
     }
 
     @Override
@@ -70,7 +76,9 @@ public final class GrantResource extends EntityResource<Grant> {
     @Override
     protected void describe(Grant grant, ObjectNode out, Reading reading) {
         ModelView view = reading.view();
-        out.put(grant.personId() == null ? "identityId" : "personId", grant.holder().value())
+        out.put(
+                        grant.personId() == null ? "identityId" : "personId",
+                        grant.holder().value())
                 .put("holderName", Grants.holderName(view, grant))
                 .put("serviceId", grant.serviceId().value())
                 .put("serviceName", Grants.serviceName(view, grant))
@@ -81,14 +89,18 @@ public final class GrantResource extends EntityResource<Grant> {
                 .put("grantedById", grant.grantedById())
                 .put("requestId", grant.requestId());
         // Whoever ends a grant must know that the access stays.
-        out.set("alsoAllowedBy", Shapes.texts(identities(grant, view)
-                .flatMap(id -> view.policies().grants(id, grant.serviceId(), PolicyType.DIAL).stream())
-                .filter(id -> Grants.ofPolicy(view, id).filter(other -> other.holder().equals(grant.holder())).isEmpty())
-                .distinct()
-                .limit(FEW)
-                .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
-                .map(ServicePolicy::name)
-                .toList()));
+        out.set(
+                "alsoAllowedBy",
+                Shapes.texts(identities(grant, view)
+                        .flatMap(id -> view.policies().grants(id, grant.serviceId(), PolicyType.DIAL).stream())
+                        .filter(id -> Grants.ofPolicy(view, id)
+                                .filter(other -> other.holder().equals(grant.holder()))
+                                .isEmpty())
+                        .distinct()
+                        .limit(FEW)
+                        .flatMap(id -> view.get(ServicePolicies.TYPE, id).stream())
+                        .map(ServicePolicy::name)
+                        .toList()));
     }
 
     private static Stream<IdentityId> identities(Grant grant, ModelView view) {
@@ -110,7 +122,9 @@ public final class GrantResource extends EntityResource<Grant> {
                 fields.has("personId") ? id(fields, "personId", PersonId::new) : null,
                 fields.has("identityId") ? id(fields, "identityId", IdentityId::new) : null,
                 id(fields, "serviceId", ServiceId::new),
-                fields.has(DURATION) ? now.plus(duration(fields)) : fields.required("expiresAt", value -> Fields.date("expiresAt", value), Grant::expiresAt),
+                fields.has(DURATION)
+                        ? now.plus(duration(fields))
+                        : fields.required("expiresAt", value -> Fields.date("expiresAt", value), Grant::expiresAt),
                 fields.requiredText("reason", Grant::reason),
                 "",
                 "",
@@ -124,7 +138,11 @@ public final class GrantResource extends EntityResource<Grant> {
     private static Duration duration(Fields<Grant> fields) {
         long seconds = fields.required(DURATION, value -> Fields.integer(DURATION, value), grant -> 0L);
         if (seconds < 1 || seconds > Grants.LONGEST.toSeconds()) {
-            throw ApiErrors.couldNotValidate(DURATION, "a grant lasts from 1 second to " + Grants.LONGEST.toDays() + " days. For longer access, use a policy", seconds);
+            throw ApiErrors.couldNotValidate(
+                    DURATION,
+                    "a grant lasts from 1 second to " + Grants.LONGEST.toDays()
+                            + " days. For longer access, use a policy",
+                    seconds);
         }
         return Duration.ofSeconds(seconds);
     }
@@ -165,7 +183,8 @@ public final class GrantResource extends EntityResource<Grant> {
                     if (context.model().view().expiredGrants().containsKey(before.id())) {
                         throw ApiErrors.notFound("grant '" + before.id() + "' has expired: create another one");
                     }
-                    Grant after = before.withMeta(before.meta().updated(request.now(), before.meta().tags()))
+                    Grant after = before.withMeta(before.meta()
+                                    .updated(request.now(), before.meta().tags()))
                             .withExpiresAt(before.expiresAt().plus(more));
                     return List.of(new Change.Put<>(Grants.TYPE, after, before));
                 })

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** Grants at the REST API, and beside network files. The JSON here has single quotes. */
 class GrantsApiTest {
-    private static final String FILE = "{'name': 'office', 'edgeRouters': {'r1': {}}, 'identities': {'db1': {}, 'bob': {'externalId': 'bob'}}, %s}";
+    private static final String FILE =
+            "{'name': 'office', 'edgeRouters': {'r1': {}}, 'identities': {'db1': {}, 'bob': {'externalId': 'bob'}}, %s}";
     private static final String DB = "'expose': {'db': {'on': 'db1', 'to': 5432}}";
 
     private final ManagementWorld world = new ManagementWorld();
@@ -30,7 +31,10 @@ class GrantsApiTest {
     }
 
     private String id(String collection, String name) {
-        return world.filtered(collection, "name=\"" + name + "\"").data().at("/0/id").asText();
+        return world.filtered(collection, "name=\"" + name + "\"")
+                .data()
+                .at("/0/id")
+                .asText();
     }
 
     private ManagementWorld.Answer post(String path, String body) {
@@ -47,13 +51,19 @@ class GrantsApiTest {
 
     @Test
     void aGrantNamesItsAuthorWarnsOfVerificationAndIsExtendedFromItsEnd() {
-        JsonNode made = grant("'durationSeconds': 3600, 'grantedBy': 'somebody else'").data();
-        JsonNode extended = post("grants/" + made.path("id").asText() + "/extend", "{'durationSeconds': 60}").ok().data();
+        JsonNode made =
+                grant("'durationSeconds': 3600, 'grantedBy': 'somebody else'").data();
+        JsonNode extended = post("grants/" + made.path("id").asText() + "/extend", "{'durationSeconds': 60}")
+                .ok()
+                .data();
 
         assertThat(made.path("grantedBy").asText()).isNotEmpty().isNotEqualTo("somebody else");
         assertThat(made.path("withoutProof").toString()).isEqualTo("[\"bob\"]");
-        assertThat(Instant.parse(extended.path("expiresAt").asText())).isEqualTo(Instant.parse(made.path("createdAt").asText()).plusSeconds(3660));
-        assertThat(world.filtered("grants", "holderName=\"bob\" and serviceName=\"db\"").total()).isOne();
+        assertThat(Instant.parse(extended.path("expiresAt").asText()))
+                .isEqualTo(Instant.parse(made.path("createdAt").asText()).plusSeconds(3660));
+        assertThat(world.filtered("grants", "holderName=\"bob\" and serviceName=\"db\"")
+                        .total())
+                .isOne();
     }
 
     @Test
@@ -96,12 +106,20 @@ class GrantsApiTest {
         assertThat(same.at("/lifted/pairs").asInt()).isZero();
         assertThat(same.at("/grants/items/0").toString()).contains("\"holder\":\"bob\"", "\"ends\":false");
 
-        JsonNode guarded = apply("{'postureChecks': {'totp': {'typeId': 'MFA'}}, 'expose': {'db': {'posture': 'totp'}}}", ", 'merge': true");
+        JsonNode guarded = apply(
+                "{'postureChecks': {'totp': {'typeId': 'MFA'}}, 'expose': {'db': {'posture': 'totp'}}}",
+                ", 'merge': true");
         assertThat(guarded.path("changes").toString()).doesNotContain("grant-");
-        assertThat(apply("{'expose': {'web': {'on': 'db1', 'to': 80}}}", "").at("/grants/count").asInt()).isZero();
+        assertThat(apply("{'expose': {'web': {'on': 'db1', 'to': 80}}}", "")
+                        .at("/grants/count")
+                        .asInt())
+                .isZero();
         assertThat(world.get("grants").total()).isOne();
 
-        assertThat(apply("{}", ", 'unexpose': ['db']").at("/grants/items/0/ends").asBoolean()).isTrue();
+        assertThat(apply("{}", ", 'unexpose': ['db']")
+                        .at("/grants/items/0/ends")
+                        .asBoolean())
+                .isTrue();
         assertThat(world.get("grants").total()).isZero();
     }
 }

@@ -65,9 +65,11 @@ final class PlanOutput {
         for (JsonNode grant : grants.path("items")) {
             String holder = grant.path("holder").asText();
             String service = grant.path("service").asText();
-            out.accept(grant.path("ends").asBoolean()
-                    ? "  - " + holder + " loses the grant for " + service
-                    : "    " + holder + " may dial " + service + " until " + grant.path("expiresAt").asText());
+            out.accept(
+                    grant.path("ends").asBoolean()
+                            ? "  - " + holder + " loses the grant for " + service
+                            : "    " + holder + " may dial " + service + " until "
+                                    + grant.path("expiresAt").asText());
         }
         long unlisted = grants.path("count").asLong() - grants.path("items").size();
         if (unlisted > 0) {

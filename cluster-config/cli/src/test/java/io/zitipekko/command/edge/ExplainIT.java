@@ -248,17 +248,23 @@ final class ExplainIT {
     void aGrantLetsAPersonsDevicesInUntilItEnds() {
         run("invite", "--person", "gil");
         assertThat(CommandLines.refusal("grant", "gil", "db", "--for", "1h")).contains("needs a reason");
-        assertThat(CommandLines.refusal("grant", "gil", "db", "--for", "91d", "--reason", "x")).contains("to 90 days");
+        assertThat(CommandLines.refusal("grant", "gil", "db", "--for", "91d", "--reason", "x"))
+                .contains("to 90 days");
         assertThat(CommandLines.refusal("grant", "gil", "db", "--extend", "1h")).contains("has no grant");
         run("edge", "create", "identity", "gil");
         assertThat(CommandLines.refusal("grant", "gil", "db", "--end")).contains("is an identity and a person");
         run("delete", "identity", "gil");
 
-        assertThat(say("grant", "gil", "db", "--for", "89d", "--reason", "incident\n412").text())
-                .contains("person 'gil' may dial 'db' until").doesNotContain("does not end");
+        assertThat(say("grant", "gil", "db", "--for", "89d", "--reason", "incident\n412")
+                        .text())
+                .contains("person 'gil' may dial 'db' until")
+                .doesNotContain("does not end");
         CompletableFuture<Done> laptop = connectNewDevice("gil", "visitors");
-        assertThat(say("explain", "gil", "db").text()).containsPattern("a grant by 'Default Admin' lets .* until .*Z: incident.+412").contains("accepted a trial connection");
-        assertThat(say("list", "grants").text()).containsPattern("person:gil +db +active .* Default Admin +incident.+412");
+        assertThat(say("explain", "gil", "db").text())
+                .containsPattern("a grant by 'Default Admin' lets .* until .*Z: incident.+412")
+                .contains("accepted a trial connection");
+        assertThat(say("list", "grants").text())
+                .containsPattern("person:gil +db +active .* Default Admin +incident.+412");
         run("grant", "gil", "db", "--extend", "1d");
         assertThat(CommandLines.refusal("grant", "gil", "db", "--extend", "1s")).contains("within 90 days");
         assertThat(laptop).isNotDone();
@@ -273,7 +279,9 @@ final class ExplainIT {
         String longer = api.get("grants").at("/0/id").asText();
         run("grant", "gil", "db", "--for", "1s", "--reason", "short");
         run("delete", "grant", longer);
-        LocalNetwork.awaitUntil("it expires and is deleted", () -> phone.isDone() && api.get("grants").isEmpty());
+        LocalNetwork.awaitUntil(
+                "it expires and is deleted",
+                () -> phone.isDone() && api.get("grants").isEmpty());
 
         run("grant", ALICE, "db", "--for", "1h", "--reason", "needless");
         assertThat(say("grant", ALICE, "db", "--end").text()).contains("policy 'dial' also allows it");

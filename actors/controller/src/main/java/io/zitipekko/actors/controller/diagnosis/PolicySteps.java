@@ -5,15 +5,11 @@ import static io.zitipekko.actors.controller.diagnosis.Step.Kind.BIND_POLICY;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.DIAL_POLICY;
 import static io.zitipekko.actors.controller.diagnosis.Step.Kind.HOST;
 
-import java.util.stream.Collectors;
-import io.zitipekko.transport.refusal.PlainText;
-import java.time.temporal.ChronoUnit;
-import io.zitipekko.actors.model.entity.Grant;
-import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
@@ -22,14 +18,18 @@ import io.zitipekko.actors.model.entity.Terminator;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.transport.refusal.PlainText;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -61,14 +61,17 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         String what = quoted(identity.name()) + " dial " + quoted(service.name());
         List<ServicePolicyId> grants = view.policies().grants(identity.id(), service.id(), PolicyType.DIAL);
         if (may(identity, PolicyType.DIAL)) {
-            List<ServicePolicyId> standing = view.policies().withoutGrants().grants(identity.id(), service.id(), PolicyType.DIAL);
+            List<ServicePolicyId> standing =
+                    view.policies().withoutGrants().grants(identity.id(), service.id(), PolicyType.DIAL);
             Optional<String> timed = grants.stream()
                     .flatMap(id -> Grants.ofPolicy(view, id).stream())
                     .max(Comparator.comparing(Grant::expiresAt))
                     .map(grant -> "a grant by " + quoted(grant.grantedBy()) + " lets " + what + " until "
                             + grant.expiresAt().truncatedTo(ChronoUnit.SECONDS) + ": " + PlainText.of(grant.reason()));
             return DIAL_POLICY.ok(Stream.concat(
-                            standing.isEmpty() ? Stream.empty() : Stream.of("policy " + policies(standing.stream()) + " lets " + what),
+                            standing.isEmpty()
+                                    ? Stream.empty()
+                                    : Stream.of("policy " + policies(standing.stream()) + " lets " + what),
                             timed.stream())
                     .collect(Collectors.joining("; ")));
         }
@@ -138,7 +141,8 @@ record PolicySteps(ModelView view, FabricDirectory fabric, Service service, Opti
         if (!allowed.isEmpty()) {
             text = "no router of " + both + " has an edge listener: "
                     + Names.some(allowed.stream().map(EdgeRouter::name));
-        } else if (own.isEmpty() && !(type == PolicyType.DIAL && view.policies().hasGrant(identity.id(), service.id()))) {
+        } else if (own.isEmpty()
+                && !(type == PolicyType.DIAL && view.policies().hasGrant(identity.id(), service.id()))) {
             text = "no edge router policy gives " + quoted(identity.name()) + " a router";
         } else if (ofService.isEmpty()) {
             text = "no service edge router policy gives " + quoted(service.name()) + " a router";

@@ -23,12 +23,17 @@ import picocli.CommandLine.Parameters;
 /** {@code grant}: creates, extends or ends a grant. */
 @Command(
         name = "grant",
-        description = "Let a person or an identity dial a service for a limited time. Its connections close at the end.",
+        description =
+                "Let a person or an identity dial a service for a limited time. Its connections close at the end.",
         footer = {"", "Example: grant alice db --for 2h --reason \"incident 412\""})
 public final class GrantCommand implements Runnable {
     private static final String GRANTS = "grants";
 
-    @Parameters(index = "0", paramLabel = "WHO", description = "Name or id of a person or an identity. If both have it: person:NAME, or name:NAME for the identity.")
+    @Parameters(
+            index = "0",
+            paramLabel = "WHO",
+            description =
+                    "Name or id of a person or an identity. If both have it: person:NAME, or name:NAME for the identity.")
     String who = "";
 
     @Parameters(index = "1", paramLabel = "SERVICE", description = "Name or id.")
@@ -54,15 +59,23 @@ public final class GrantCommand implements Runnable {
 
     @Override
     public void run() {
-        if (Stream.of(!duration.isEmpty(), !extension.isEmpty(), end).filter(given -> given).count() != 1) {
+        if (Stream.of(!duration.isEmpty(), !extension.isEmpty(), end)
+                        .filter(given -> given)
+                        .count()
+                != 1) {
             throw new CommandFailure("pass one of --for, --extend and --end, e.g. --for 2h --reason \"incident 412\"");
         }
         if (duration.isEmpty() != reason.isBlank()) {
-            throw new CommandFailure(duration.isEmpty() ? "--reason goes with --for only: a grant keeps its reason" : "--for needs a reason, e.g. --reason \"incident 412\"");
+            throw new CommandFailure(
+                    duration.isEmpty()
+                            ? "--reason goes with --for only: a grant keeps its reason"
+                            : "--for needs a reason, e.g. --reason \"incident 412\"");
         }
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         if (!end) {
-            body.put("durationSeconds", duration.isEmpty() ? seconds("--extend", extension) : seconds("--for", duration));
+            body.put(
+                    "durationSeconds",
+                    duration.isEmpty() ? seconds("--extend", extension) : seconds("--for", duration));
         }
         ManagementClient client = SavedLogin.load().client();
         if (client.getIfPresent(GRANTS + "?limit=1").isMissingNode()) {
@@ -73,9 +86,19 @@ public final class GrantCommand implements Runnable {
         if (end) {
             end(client, grants(client, holder, serviceId));
         } else if (duration.isEmpty()) {
-            print(client.create(GRANTS + "/" + grants(client, holder, serviceId).path(0).path("id").asText() + "/extend", body));
+            print(client.create(
+                    GRANTS + "/"
+                            + grants(client, holder, serviceId)
+                                    .path(0)
+                                    .path("id")
+                                    .asText() + "/extend",
+                    body));
         } else {
-            print(client.create(GRANTS, body.put(holder.field(), holder.id()).put("serviceId", serviceId).put("reason", reason)));
+            print(client.create(
+                    GRANTS,
+                    body.put(holder.field(), holder.id())
+                            .put("serviceId", serviceId)
+                            .put("reason", reason)));
         }
     }
 
@@ -94,42 +117,58 @@ public final class GrantCommand implements Runnable {
         Optional<String> identity = client.find("identities", who);
         Optional<String> person = who.matches("(?s)(id|name):.*") ? Optional.empty() : client.find("people", who);
         if (identity.isPresent() && person.isPresent()) {
-            throw new CommandFailure("'" + who + "' is an identity and a person, so nothing was changed: write 'name:" + who + "' for the identity, or 'person:" + who + "'");
+            throw new CommandFailure("'" + who + "' is an identity and a person, so nothing was changed: write 'name:"
+                    + who + "' for the identity, or 'person:" + who + "'");
         }
         return person.map(id -> new Holder("personId", id))
                 .or(() -> identity.map(id -> new Holder("identityId", id)))
-                .orElseThrow(() -> new CommandFailure(who.startsWith(ReservedAttributes.GROUP)
-                        ? "a grant is for one person or identity, not for '" + who + "'"
-                        : "'" + who + "' is no person or identity: see '" + Launcher.typed() + " list people' and 'list identities'"));
+                .orElseThrow(() -> new CommandFailure(
+                        who.startsWith(ReservedAttributes.GROUP)
+                                ? "a grant is for one person or identity, not for '" + who + "'"
+                                : "'" + who + "' is no person or identity: see '" + Launcher.typed()
+                                        + " list people' and 'list identities'"));
     }
 
     /** One page, with at least one grant. The first ends last. */
     private JsonNode grants(ManagementClient client, Holder holder, String serviceId) {
         JsonNode found = page(client, holder.field(), holder.id(), serviceId);
         if (found.isEmpty()) {
-            throw new CommandFailure("'" + who + "' has no grant for '" + service + "': see '" + Launcher.typed() + " list grants'");
+            throw new CommandFailure(
+                    "'" + who + "' has no grant for '" + service + "': see '" + Launcher.typed() + " list grants'");
         }
         return found;
     }
 
     private static JsonNode page(ManagementClient client, String field, String id, String serviceId) {
-        return client.list(GRANTS, field + "=" + ManagementClient.quoted(id) + " and serviceId=" + ManagementClient.quoted(serviceId) + " sort by expiresAt desc limit 500").path("data");
+        return client.list(
+                        GRANTS,
+                        field + "=" + ManagementClient.quoted(id) + " and serviceId="
+                                + ManagementClient.quoted(serviceId) + " sort by expiresAt desc limit 500")
+                .path("data");
     }
 
     private void end(ManagementClient client, JsonNode first) {
         JsonNode one = first.path(0);
         String field = one.has("personId") ? "personId" : "identityId";
         ArrayNode ended = JsonNodeFactory.instance.arrayNode();
-        for (JsonNode left = first; !left.isEmpty(); left = page(client, field, one.path(field).asText(), one.path("serviceId").asText())) {
+        for (JsonNode left = first;
+                !left.isEmpty();
+                left = page(
+                        client,
+                        field,
+                        one.path(field).asText(),
+                        one.path("serviceId").asText())) {
             // One may expire meanwhile.
-            left.forEach(grant -> client.deleteIfPresent(GRANTS, grant.path("id").asText()));
+            left.forEach(
+                    grant -> client.deleteIfPresent(GRANTS, grant.path("id").asText()));
             left.forEach(ended::add);
         }
         if (json.isRequested()) {
             json.printData(ended);
             return;
         }
-        say("Ended " + (ended.size() == 1 ? "the grant" : ended.size() + " grants") + " of " + holder(one) + " for '" + one.path("serviceName").asText() + "'.");
+        say("Ended " + (ended.size() == 1 ? "the grant" : ended.size() + " grants") + " of " + holder(one) + " for '"
+                + one.path("serviceName").asText() + "'.");
         printOtherAccess(one);
     }
 
@@ -138,11 +177,14 @@ public final class GrantCommand implements Runnable {
             json.printData(grant);
             return;
         }
-        say("Granted: " + holder(grant) + " may dial '" + grant.path("serviceName").asText() + "' until "
-                + grant.path("expiresAt").asText().replaceFirst("\\.\\d+Z$", "Z") + " (grant " + grant.path("id").asText() + ").");
+        say("Granted: " + holder(grant) + " may dial '"
+                + grant.path("serviceName").asText() + "' until "
+                + grant.path("expiresAt").asText().replaceFirst("\\.\\d+Z$", "Z") + " (grant "
+                + grant.path("id").asText() + ").");
         printOtherAccess(grant);
         if (!grant.path("withoutProof").isEmpty()) {
-            say("The service keeps its verification, which 'up' has not set up for " + names(grant.path("withoutProof")) + ". OpenZiti's SDKs and tunnelers will be refused.");
+            say("The service keeps its verification, which 'up' has not set up for " + names(grant.path("withoutProof"))
+                    + ". OpenZiti's SDKs and tunnelers will be refused.");
         }
     }
 
@@ -153,7 +195,8 @@ public final class GrantCommand implements Runnable {
     }
 
     private static String holder(JsonNode grant) {
-        return (grant.has("personId") ? "person '" : "identity '") + grant.path("holderName").asText() + "'";
+        return (grant.has("personId") ? "person '" : "identity '")
+                + grant.path("holderName").asText() + "'";
     }
 
     private static String names(JsonNode names) {

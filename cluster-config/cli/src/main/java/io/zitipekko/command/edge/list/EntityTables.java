@@ -80,10 +80,17 @@ final class EntityTables {
                                         + device.path("state").asText() + ")")
                                 .collect(Collectors.joining(", "))));
             case "grants" ->
-                List.of(ID, Field.of("WHO", grant -> (grant.has("personId") ? "person:" : "") + grant.path("holderName").asText()),
+                List.of(
+                        ID,
+                        Field.of(
+                                "WHO",
+                                grant -> (grant.has("personId") ? "person:" : "")
+                                        + grant.path("holderName").asText()),
                         at("SERVICE", "/serviceName"),
                         Field.of("STATE", grant -> grant.path("isExpired").asBoolean() ? "expired" : "active"),
-                        EXPIRES, at("GRANTED BY", "/grantedBy"), at("REASON", "/reason"));
+                        EXPIRES,
+                        at("GRANTED BY", "/grantedBy"),
+                        at("REASON", "/reason"));
             case "groups" ->
                 List.of(NAME, at("NAME IN SCIM", "/displayName"), at("PEOPLE", "/people"), at("DEVICES", "/devices"));
             case "services" ->

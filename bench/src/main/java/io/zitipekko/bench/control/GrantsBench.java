@@ -1,0 +1,108 @@
+package io.zitipekko.bench.control;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.bench.Bench;
+import io.zitipekko.bench.BenchException;
+import io.zitipekko.bench.Setting;
+import io.zitipekko.bench.process.Agent;
+import io.zitipekko.bench.process.BenchNetwork;
+import io.zitipekko.bench.report.Figure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/**
+ * Grants that all end at the same instant, each with one open circuit. As many identities as services have a grant for each
+ * service. The times count from that instant, until the application sees the end of a connection.
+ */
+public final class GrantsBench implements Bench {
+    /** The end is fixed before the grants are created and their circuits opened, so it must leave time for that. */
+    private static final Duration SETUP_OF_EACH = Duration.ofMillis(12);
+
+    private static final Duration SETUP = Duration.ofSeconds(15);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @Override
+    public String name() {
+        return "grants";
+    }
+
+    @Override
+    public String description() {
+        return "thousands of grants end in the same second: time until their connections are closed";
+    }
+
+    @Override
+    public List<String> figures(Setting setting) {
+        return List.of("grants.closed.first", "grants.closed.all", "grants.deleted");
+    }
+
+    @Override
+    public void run(Setting setting) throws Exception {
+        BenchNetwork network = setting.freshNetwork();
+        ControlPlane control = new ControlPlane(setting);
+        int side = (int) Math.sqrt(setting.sizes().identities());
+        List<String> names =
+                IntStream.range(0, side).mapToObj(i -> "granted-" + i).toList();
+        List<String> services = new ArrayList<>();
+        List<String> identities = new ArrayList<>();
+        for (String name : names) {
+            services.add(network.setup().createService(name, true, BenchNetwork.DIALED));
+            network.setup().enrollIdentity(name);
+            identities.add(network.setup().management().resolve("identities", "name:" + name));
+        }
+        network.host(names);
+
+        int count = side * side;
+        Duration left = SETUP.plus(SETUP_OF_EACH.multipliedBy(count));
+        long end = System.nanoTime() + left.toNanos();
+        Instant expiresAt = Instant.now().plus(left);
+        setting.progress().say("grants: %d with one circuit each, which end in %d s", count, left.toSeconds());
+        control.create("grants", count, i -> ControlPlane.JSON
+                .createObjectNode()
+                .put("identityId", identities.get(i / side))
+                .put("serviceId", services.get(i % side))
+                .put("expiresAt", expiresAt.toString())
+                .put("reason", "bench"));
+        for (String name : names) {
+            ObjectNode arguments = Agent.arguments()
+                    .put("identity", network.home().identityFile(name).toString());
+            names.forEach(arguments.putArray("services")::add);
+            network.client().call("hold-as", arguments);
+        }
+        if (network.client().call("held", Agent.arguments()).path("open").asInt() != count
+                || System.nanoTime() - end > 0) {
+            throw new BenchException("the " + count + " circuits were not open before the grants ended");
+        }
+        while (end - System.nanoTime() > 0) {
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
+        measure(setting, control, end);
+    }
+
+    private static void measure(Setting setting, ControlPlane control, long end) {
+        Agent client = setting.network().client();
+        while (control.count("grants") > 0) {
+            if (System.nanoTime() - end > PATIENCE.toNanos()) {
+                throw new BenchException("grants were still stored " + PATIENCE.toSeconds() + " s after their end");
+            }
+            LockSupport.parkNanos(Duration.ofMillis(250).toNanos());
+        }
+        setting.report().add(Figure.of("grants.deleted", "ms", (System.nanoTime() - end) / 1e6));
+        JsonNode closed = client.call("held-ended", Agent.arguments().put("millis", PATIENCE.toMillis()));
+        setting.report()
+                .add(Figure.of(
+                                "grants.closed.first",
+                                "ms",
+                                (closed.path("first").asLong() - end) / 1e6)
+                        .above(0, "no circuit closes before the end"));
+        setting.report()
+                .add(Figure.of("grants.closed.all", "ms", (closed.path("last").asLong() - end) / 1e6));
+        client.call("release", Agent.arguments());
+        client.call("leave", Agent.arguments());
+    }
+}
