@@ -140,6 +140,11 @@ curl -sS --fail -o /dev/null --cacert pki/root-ca/certs/root-ca.chain.pem "$(jq 
 "$ziti" up carol.jwt --home "$work/carol" --enroll-only >carol.enroll 2>&1
 # Stores: grants
 "$ziti" grant person:carol web --for 90d --reason "data fixture" >/dev/null
+# Stores: request-policies access-requests
+add request-policies '{"name":"database","serviceRoles":["@'"$database"'"],"requesterRoles":["#group:engineering"],
+  "approverRoles":["@'"$alice"'"],"maxDuration":"4h"}'
+request=$("$ziti" request database --for 2h --reason 'incident 412' -i carol/identities/*.json -j | jq -er .data.id)
+"$ziti" deny "$request" --comment 'not now' >/dev/null
 # Stores: retired-keys
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=stolen -days 1 -keyout stolen.key -out stolen.pem 2>/dev/null
 "$ziti" pki retire stolen.pem >/dev/null

@@ -12,6 +12,7 @@ import io.zitipekko.api.management.ManagementApi;
 import io.zitipekko.api.management.entity.ManagementContext;
 import io.zitipekko.api.oidc.OidcApi;
 import io.zitipekko.api.oidc.OidcContext;
+import io.zitipekko.api.request.AccessRequestRoutes;
 import io.zitipekko.api.scim.ScimApi;
 import io.zitipekko.api.scim.ScimTokenRoutes;
 import io.zitipekko.api.specification.SpecificationRoutes;
@@ -77,6 +78,7 @@ public final class ControllerApi {
         List<ApiRoutes> routes = new ArrayList<>();
         if (bindings.contains("edge-client")) {
             routes.add(ClientApi.routes(context));
+            routes.add(new AccessRequestRoutes(context).ofClients());
             routes.add(ScimApi.routes(context.api()));
         }
         if (bindings.contains("edge-management")) {
@@ -86,6 +88,7 @@ public final class ControllerApi {
             routes.add(new ScimTokenRoutes(context.api()).routes());
             routes.add(ClientApi.managementRoutes(context));
             routes.add(ManagementApi.routes(management));
+            routes.add(new AccessRequestRoutes(context).ofAdministrators());
         }
         if (bindings.contains("fabric")) {
             routes.add(FabricApi.routes(management, controllerId, membership));

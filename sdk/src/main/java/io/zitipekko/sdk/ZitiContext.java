@@ -639,6 +639,11 @@ public final class ZitiContext {
         return keeper.session().thenCompose(session -> client.get("/" + path, session.token()));
     }
 
+    /** Like {@link #get}, but posts this JSON. If a controller does not answer, another one gets the same call. */
+    public CompletionStage<JsonNode> post(String path, JsonNode body) {
+        return keeper.session().thenCompose(session -> client.post("/" + path, body, session.token()));
+    }
+
     /** Hosts a service with {@link BindOptions#DEFAULTS}, see {@link #bind(String, BindOptions)}. */
     public Source<IncomingConnection, CompletionStage<ServiceBinding>> bind(String service) {
         return bind(service, BindOptions.DEFAULTS);

@@ -39,6 +39,7 @@ import io.zitipekko.api.management.network.NetworkRoutes;
 import io.zitipekko.api.management.policy.EdgeRouterPolicyResource;
 import io.zitipekko.api.management.policy.GrantResource;
 import io.zitipekko.api.management.policy.PostureCheckResource;
+import io.zitipekko.api.management.policy.RequestPolicyResource;
 import io.zitipekko.api.management.policy.RoleAttributeLists;
 import io.zitipekko.api.management.policy.ServiceEdgeRouterPolicyResource;
 import io.zitipekko.api.management.policy.ServicePolicyResource;
@@ -117,6 +118,7 @@ public final class ManagementApi {
                         routerPolicies,
                         serviceRouterPolicies,
                         postureChecks,
+                        new RequestPolicyResource(context),
                         new CaResource(context),
                         configs,
                         configTypes,

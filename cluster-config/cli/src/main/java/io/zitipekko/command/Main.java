@@ -25,6 +25,9 @@ import io.zitipekko.command.network.FileCommand;
 import io.zitipekko.command.network.UnexposeCommand;
 import io.zitipekko.command.pki.PkiCommand;
 import io.zitipekko.command.quickstart.QuickstartCommand;
+import io.zitipekko.command.request.DecideCommand;
+import io.zitipekko.command.request.RequestCommand;
+import io.zitipekko.command.request.RequestsCommand;
 import io.zitipekko.command.run.ControllerCommand;
 import io.zitipekko.command.run.RouterCommand;
 import io.zitipekko.command.run.ServiceManager;
@@ -88,6 +91,10 @@ import picocli.CommandLine.Command;
     AgentCommand.class,
     ExposeCommand.class,
     UnexposeCommand.class,
+    RequestCommand.class,
+    RequestsCommand.class,
+    DecideCommand.Approve.class,
+    DecideCommand.Deny.class,
     ExportCommand.class,
     FileCommand.Plan.class,
     FileCommand.Apply.class,
@@ -105,7 +112,7 @@ public final class Main {
 
     /** The commands that use the saved login. */
     private static final Set<String> ADMINISTRATION = Set.of(
-            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status history grant revoke export plan apply pki"
+            "edge fabric ops login list ls create update delete invite sso ci expose unexpose explain status history grant revoke export plan apply pki requests approve deny"
                     .split(" "));
 
     static {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.EdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
@@ -36,9 +37,10 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
     static final String BIND = ".bind";
     static final String DIAL = ".dial";
     static final String ROUTERS = ".routers";
+    static final String REQUESTS = ".requests";
 
     /** The most entities that one service has. */
-    static final int PARTS = 8;
+    static final int PARTS = 9;
 
     static Place place(String service) {
         return Place.FILE.key(NetworkFile.EXPOSE).key(service);
@@ -52,6 +54,7 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
                                 .contains(config.name())
                 || entity instanceof ServicePolicy access
                         && List.of(service + BIND, service + DIAL).contains(access.name())
+                || entity instanceof RequestPolicy requests && requests.name().equals(service + REQUESTS)
                 || entity instanceof EdgeRouterPolicy users && users.name().equals(service + ROUTERS)
                 || entity instanceof ServiceEdgeRouterPolicy carriers
                         && carriers.name().equals(service + ROUTERS);
@@ -183,6 +186,24 @@ record Exposure(String service, ObjectNode fields, Target target, List<String> a
                     ROUTERS,
                     lists(Map.of("serviceRoles", self, "edgeRouterRoles", via)),
                     sources));
+        }
+        if (!list("requesters").isEmpty() || !list("approvers").isEmpty() || fields.has("maxDuration")) {
+            ObjectNode requests = lists(Map.of(
+                    "serviceRoles", self, "requesterRoles", list("requesters"), "approverRoles", list("approvers")));
+            if (fields.has("maxDuration")) {
+                requests.set("maxDuration", fields.get("maxDuration"));
+            }
+            parts.add(part(
+                    Sections.REQUEST_POLICIES,
+                    REQUESTS,
+                    requests,
+                    Map.of(
+                            "requesterRoles",
+                            "requesters",
+                            "approverRoles",
+                            "approvers",
+                            "maxDuration",
+                            "maxDuration")));
         }
         return parts;
     }

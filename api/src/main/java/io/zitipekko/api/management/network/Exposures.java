@@ -6,16 +6,20 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Config;
 import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.type.Configs;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;
+import io.zitipekko.transport.text.DayDuration;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +97,9 @@ final class Exposures {
         out.set("on", brief(names(Sections.IDENTITIES, bind.identityRoles())));
         out.put("to", target.toString());
         set(out, "allow", names(Sections.IDENTITIES, dial.identityRoles()));
+        entities.find(RequestPolicies.TYPE, RequestPolicies.BY_NAME, name + Exposure.REQUESTS)
+                .filter(policy -> name.equals(Ownership.exposed(policy)))
+                .ifPresent(policy -> addRequests(out, policy));
         List<String> addresses = intercept
                 .data()
                 .path("addresses")
@@ -129,6 +136,17 @@ final class Exposures {
                                 sections.get(Sections.CONFIGS).nameOf(entities, id.value())))
                         .toList());
         return Optional.of(out);
+    }
+
+    private void addRequests(ObjectNode out, RequestPolicy policy) {
+        set(out, "requesters", names(Sections.IDENTITIES, policy.requesterRoles()));
+        set(out, "approvers", names(Sections.IDENTITIES, policy.approverRoles()));
+        TextNode longest = TextNode.valueOf(DayDuration.text(Duration.ofSeconds(policy.maxDurationSeconds())));
+        // Without any of the three keys, the short form would have no such policy.
+        if (!longest.equals(Exposure.SHAPE.member("maxDuration").fallback())
+                || (policy.requesterRoles().isEmpty() && policy.approverRoles().isEmpty())) {
+            out.set("maxDuration", longest);
+        }
     }
 
     private List<String> names(String section, List<String> roles) {

@@ -70,10 +70,12 @@ final class NetworkExport {
                 && !(entity instanceof AuthPolicy && meta.updatedAt().isAfter(meta.createdAt()));
     }
 
-    /** The format of {@code ziti ops export}: lists, with every field. */
+    /** The format of {@code ziti ops export}: lists, with every field. It has no request policies. */
     ObjectNode fileForOpenZiti() {
         ObjectNode file = Json.object();
-        sections.all().forEach(section -> file.set(section.key(), list(section)));
+        sections.all().stream()
+                .filter(section -> !section.key().equals(Sections.REQUEST_POLICIES))
+                .forEach(section -> file.set(section.key(), list(section)));
         return file;
     }
 

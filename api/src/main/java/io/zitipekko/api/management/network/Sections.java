@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.PostureCheck;
+import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServiceEdgeRouterPolicy;
 import io.zitipekko.actors.model.entity.ServicePolicy;
@@ -20,6 +21,7 @@ import io.zitipekko.api.management.identity.AuthPolicyResource;
 import io.zitipekko.api.management.identity.IdentityResource;
 import io.zitipekko.api.management.policy.EdgeRouterPolicyResource;
 import io.zitipekko.api.management.policy.PostureCheckResource;
+import io.zitipekko.api.management.policy.RequestPolicyResource;
 import io.zitipekko.api.management.policy.ServiceEdgeRouterPolicyResource;
 import io.zitipekko.api.management.policy.ServicePolicyResource;
 import io.zitipekko.api.management.router.EdgeRouterResource;
@@ -45,6 +47,7 @@ final class Sections {
     static final String SERVICE_POLICIES = "servicePolicies";
     static final String ROUTER_POLICIES = "edgeRouterPolicies";
     static final String SERVICE_ROUTER_POLICIES = "serviceEdgeRouterPolicies";
+    static final String REQUEST_POLICIES = "requestPolicies";
 
     private final Map<String, Section<?>> byKey = new LinkedHashMap<>();
 
@@ -65,6 +68,7 @@ final class Sections {
                 "service-edge-router-policy",
                 new ServiceEdgeRouterPolicyResource(context),
                 ServiceEdgeRouterPolicy::name);
+        add(REQUEST_POLICIES, "request-policy", new RequestPolicyResource(context), RequestPolicy::name);
     }
 
     private <E extends Entity> void add(String key, String noun, EntityResource<E> resource, Function<E, String> name) {

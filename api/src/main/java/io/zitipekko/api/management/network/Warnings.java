@@ -40,7 +40,14 @@ final class Warnings {
                         !policy.meta().system() && !policy.edgeRouterRoles().contains(RoleExpression.ALL));
         for (Exposure exposure : exposed) {
             Place at = Exposure.place(exposure.service());
-            if (exposure.list("allow").isEmpty()) {
+            boolean askable = !exposure.list("requesters").isEmpty();
+            if (askable && exposure.list("approvers").isEmpty()) {
+                findings.warning(at.key("approvers"), "is empty, so only administrators can approve requests");
+            }
+            if (!askable && !exposure.list("approvers").isEmpty()) {
+                findings.warning(at.key("requesters"), "is empty, so nobody may ask for '" + exposure.service() + "'");
+            }
+            if (exposure.list("allow").isEmpty() && !askable) {
                 findings.warning(at.key("allow"), "is empty, so it allows nobody to dial '" + exposure.service() + "'");
             }
             if (exposure.list("on").isEmpty()) {

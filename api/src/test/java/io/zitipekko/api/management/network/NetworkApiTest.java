@@ -104,6 +104,39 @@ class NetworkApiTest {
     }
 
     @Test
+    void requestPoliciesComeFromTheShortFormOrTheirOwnSection() {
+        String shortForm = "{'on': 'db1', 'to': '127.0.0.1:22', 'requesters': '#staff', 'approvers': 'bob'}";
+        JsonNode made = apply("{'expose': {'ssh': " + shortForm + "}}", "");
+
+        assertThat(pairs(made, "gains")).containsExactly("db1 Bind ssh");
+        assertThat(world.get("request-policies").data().findValuesAsText("maxDuration"))
+                .containsExactly("8h");
+        assertThat(world.get("network").data().at("/expose/ssh")).isEqualTo(json(shortForm));
+
+        apply("{'expose': {'ssh': {'maxDuration': '36h'}}}", ", 'merge': true");
+        apply("{'requestPolicies': {'any': {'serviceRoles': '#all', 'requesterRoles': 'alice'}}}", "");
+        assertThat(world.get("network").data().at("/expose/ssh/maxDuration")).isEqualTo(json("'1d12h'"));
+        assertThat(world.get("network").data().path("requestPolicies"))
+                .isEqualTo(json("{'any': {'serviceRoles': ['#all'], 'requesterRoles': ['alice']}}"));
+        assertThat(world.get("network?format=openziti").data().has("requestPolicies"))
+                .isFalse();
+        assertExportsChangeNothing();
+        for (String wrong : List.of("soon", "0", "91d")) {
+            assertThat(problems("{'expose': {'ssh': {'maxDuration': '" + wrong + "'}}}", ", 'merge': true"))
+                    .singleElement()
+                    .asString()
+                    .contains("maxDuration", "expected");
+        }
+
+        apply("{'expose': {'ssh': {'requesters': [], 'approvers': [], 'maxDuration': ''}}}", ", 'merge': true");
+        JsonNode left = world.get("request-policies").data();
+        assertThat(left.valueStream().map(policy -> policy.path("name").asText()))
+                .containsExactly("any");
+        world.delete("request-policies/" + left.at("/0/id").asText()).ok();
+        apply("{}", ", 'unexpose': ['ssh']");
+    }
+
+    @Test
     void aRouterHostsASubnetWithAllPorts() {
         apply("{'expose': {'lan': {'on': 'r1', 'to': '10.0.0.0/24', 'allow': 'alice'}}}", "");
 

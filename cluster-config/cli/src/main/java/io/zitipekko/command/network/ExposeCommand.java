@@ -50,6 +50,29 @@ public final class ExposeCommand extends ServiceCommand {
     List<String> allow;
 
     @Option(
+            names = "--requesters",
+            split = ",",
+            paramLabel = "WHO",
+            description = "Who may ask for access with 'request'. Takes the same values as --allow.")
+    @Nullable
+    List<String> requesters;
+
+    @Option(
+            names = "--approvers",
+            split = ",",
+            paramLabel = "WHO",
+            description = "Who decides these requests, besides administrators.")
+    @Nullable
+    List<String> approvers;
+
+    @Option(
+            names = "--max-duration",
+            paramLabel = "DURATION",
+            description = "The longest access that a request may ask for (default: 8h).")
+    @Nullable
+    String maxDuration;
+
+    @Option(
             names = "--name",
             split = ",",
             paramLabel = "NAME",
@@ -123,6 +146,11 @@ public final class ExposeCommand extends ServiceCommand {
         ObjectNode fields = request.putObject("file").putObject("expose").putObject(service);
         put(fields, "on", on);
         put(fields, "allow", allow);
+        put(fields, "requesters", requesters);
+        put(fields, "approvers", approvers);
+        if (maxDuration != null) {
+            fields.put("maxDuration", maxDuration);
+        }
         put(fields, "name", name);
         put(fields, "via", via);
         put(fields, "posture", posture);

@@ -139,11 +139,17 @@ final class LocalRequests {
             }
         }
         if (found.isEmpty()) {
-            return Steps.none(asked.size() == 1 ? asked.get(0).catalog().name() : "", name)
-                    .failed(
-                            "dial-policy",
-                            unknown(name),
-                            "'" + Launcher.typed() + " list services' shows yours. An administrator can add others.");
+            return asked.stream()
+                    .flatMap(identity -> tunnel.logins().context(identity.key()).stream())
+                    .flatMap(ziti -> new TrialDial(ziti, name, "").offerToAsk().stream())
+                    .findFirst()
+                    .orElseGet(() -> Steps.none(
+                                    asked.size() == 1 ? asked.get(0).catalog().name() : "", name)
+                            .failed(
+                                    "dial-policy",
+                                    unknown(name),
+                                    "'" + Launcher.typed()
+                                            + " list services' shows yours. An administrator can add others."));
         }
         DialedService service = found.get();
         Steps way = address(service, address);

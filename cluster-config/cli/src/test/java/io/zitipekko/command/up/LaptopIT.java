@@ -161,6 +161,16 @@ final class LaptopIT {
 
     @Test
     @Order(1)
+    void theTunnelerTellsARefusedUserToAsk() {
+        admin("expose prod --on router1 --to 7000 --requesters alice");
+
+        until(user, "explain prod", 1, "request prod --for 1h --reason REASON");
+
+        admin("unexpose prod");
+    }
+
+    @Test
+    @Order(1)
     void execAndSocksUseTheIdentityOfUp() {
         String job = "exec 3<>/dev/tcp/db.ziti/7000; echo echoed >&3; head -n 1 <&3; echo keys: $(ls " + folder
                 + "/up/identities).";

@@ -93,9 +93,9 @@ class ReleasedDataFoldersTest {
 
     /**
      * The types that the script does not store. A strict network refuses the legacy logins whose sessions the fixtures
-     * hold. The script has no steps for requests yet.
+     * hold.
      */
-    private static final Set<String> EXCUSED = Set.of("strict-modes", "access-requests", "request-policies");
+    private static final Set<String> EXCUSED = Set.of("strict-modes");
 
     @TempDir
     Path data;

@@ -256,7 +256,9 @@ public final class Diagnosis {
         Optional<Service> found = service(view, question)
                 .filter(known -> !own || view.policies().allows(identity.id(), known.id(), PolicyType.DIAL));
         if (found.isEmpty()) {
-            add(steps, () -> noService(question));
+            add(steps, () -> service(view, question)
+                    .flatMap(refused -> RequestSteps.mayAsk(view, identity, refused, now))
+                    .orElseGet(() -> noService(question)));
             return CompletableFuture.completedStage(new Answer(steps, Map.of()));
         }
         Service service = found.get();

@@ -24,8 +24,11 @@ public record Step(
         String advice,
         List<String> commands) {
 
-    /** The detail that names a missing parameter of the question. It is the only one that the identity itself gets. */
+    /** The detail that names a missing parameter of the question. The identity itself gets it too. */
     static final String NEEDS = "needs";
+
+    /** The detail that tells for how long at most the identity may ask. Such a step is written for the identity itself. */
+    static final String MAY_ASK = "mayAskFor";
 
     /** In the order of the way. Each has the texts that the identity itself gets unless a step has its own. */
     public enum Kind {
@@ -107,6 +110,9 @@ public record Step(
 
     /** All that the identity itself may learn. */
     Step redacted() {
+        if (details.containsKey(MAY_ASK)) {
+            return this;
+        }
         Map<String, String> kept = new HashMap<>(details);
         kept.keySet().retainAll(Set.of(NEEDS));
         return new Step(kind, result, ownText, ownText, kept, "", List.of());

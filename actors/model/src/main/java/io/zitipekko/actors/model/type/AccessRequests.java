@@ -111,6 +111,9 @@ public final class AccessRequests {
 
     /** The pending requests that they may approve or deny, oldest first. */
     public static List<AccessRequest> decidable(Entities entities, Decider decider, Instant now) {
+        if (!decider.isAdministrator() && !RequestPolicies.hasApprover(entities, decider)) {
+            return List.of();
+        }
         return pending(entities, now).stream()
                 .filter(request -> RequestRules.mayDecide(entities, request, decider, now))
                 .toList();

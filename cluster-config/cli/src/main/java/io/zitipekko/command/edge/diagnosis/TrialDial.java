@@ -64,6 +64,15 @@ public final class TrialDial {
         return steps;
     }
 
+    /** Without a dial: the controller's steps, if they end with the offer to ask for the service. */
+    public Optional<Steps> offerToAsk() {
+        // OpenZiti's controllers cannot explain, and a busy one refuses to. The caller has a true answer anyway.
+        return Foreground.await(ziti.get(choice.explain(service, false))
+                        .thenApply(answer -> Optional.of(new Steps(ManagementClient.object(answer))))
+                        .exceptionally(unanswered -> Optional.empty()))
+                .filter(steps -> steps.json().findValue("mayAskFor") != null);
+    }
+
     /** The round trip to each hop, and the connections on the way. */
     public JsonNode ping() {
         List<RouteTrace.Hop> hops = new ArrayList<>();

@@ -149,6 +149,14 @@ final class EntityTables {
                         roles("POSTURE CHECKS", "postureCheckRoles"));
             case "edge-router-policies" -> List.of(ID, NAME, SEMANTIC, IDENTITY_ROLES, ROUTER_ROLES);
             case "service-edge-router-policies" -> List.of(ID, NAME, SEMANTIC, SERVICE_ROLES, ROUTER_ROLES);
+            case "request-policies" ->
+                List.of(
+                        ID,
+                        NAME,
+                        SERVICE_ROLES,
+                        roles("REQUESTERS", "requesterRoles"),
+                        roles("APPROVERS", "approverRoles"),
+                        at("MAX DURATION", "/maxDuration"));
             case "configs" -> List.of(ID, NAME, at("TYPE", "/configType"));
             case "config-types" -> List.of(ID, NAME, at("TARGET", "/target"));
             case "service-configs" -> List.of(SERVICE, at("CONFIG", "/config"));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
+import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
@@ -104,6 +105,9 @@ public abstract class ListEntities implements Runnable {
             if (kind.collection().equals("services") && !SavedLogin.isChosen() && UpIdentity.exists()) {
                 listOwnServices();
                 return;
+            }
+            if (kind.collection().equals("requests")) {
+                throw new CommandFailure("access requests have their own command: '" + Launcher.typed() + " requests'");
             }
             RefreshingLogin login = new RefreshingLogin(SavedLogin.load());
             StringBuilder query = new StringBuilder(Lookups.parameter("roleSemantic", semantic));

@@ -1,0 +1,45 @@
+package io.zitipekko.actors.controller.diagnosis;
+
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.AccessRequest;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.type.AccessRequests;
+import io.zitipekko.actors.model.type.Decider;
+import io.zitipekko.actors.model.type.RequestPolicies;
+import io.zitipekko.transport.text.DayDuration;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/** What an identity that may not dial a service learns if it may ask for it. */
+final class RequestSteps {
+    private static final Duration SUGGESTED = Duration.ofHours(1);
+
+    private RequestSteps() {}
+
+    /** Empty if it may not ask, and so must not learn that the service exists. */
+    static Optional<Step> mayAsk(ModelView view, Identity identity, Service service, Instant now) {
+        return RequestPolicies.longest(view, identity, service).map(longest -> {
+            Step refused = Step.Kind.DIAL_POLICY
+                    .failed("no policy lets you dial the service, but you may ask for it")
+                    .open()
+                    .with(Map.of(Step.MAY_ASK, DayDuration.text(longest)));
+            return AccessRequests.madeBy(view, Decider.of(view, identity)).stream()
+                    .filter(request -> request.serviceId().equals(service.id())
+                            && request.status(now) == AccessRequest.Status.PENDING)
+                    .findAny()
+                    .map(request -> refused.fix("Your request " + request.id() + " waits for an approver."))
+                    .orElseGet(() -> refused.fix(
+                            "Ask for access, for up to " + DayDuration.text(longest) + ":",
+                            Fixes.line(
+                                    "request",
+                                    new Fixes(view).ref(service).replaceFirst("^id:", ""),
+                                    "--for",
+                                    DayDuration.text(longest.compareTo(SUGGESTED) < 0 ? longest : SUGGESTED),
+                                    "--reason",
+                                    "REASON")));
+        });
+    }
+}
