@@ -77,6 +77,7 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <okhttp.version>5.5.1</okhttp.version>
+    <sqlite.version>3.50.3.0</sqlite.version>
     <okio.version>3.18.1</okio.version>
     <micrometer.version>1.15.12</micrometer.version>
     <jagged.version>1.0.0</jagged.version>
@@ -197,6 +198,7 @@
       <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><version>${zxing.version}</version></dependency>
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${antlr.version}</version></dependency>
       <dependency><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp-jvm</artifactId><version>${okhttp.version}</version></dependency>
+      <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>${sqlite.version}</version></dependency>
       <dependency><groupId>com.squareup.okio</groupId><artifactId>okio-jvm</artifactId><version>${okio.version}</version></dependency>
       <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-framework</artifactId><version>${jagged.version}</version></dependency>
       <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-x25519</artifactId><version>${jagged.version}</version></dependency>

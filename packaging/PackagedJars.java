@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +30,8 @@ public final class PackagedJars {
     /** Some jars bring a library for each of twenty platforms. One whose path names no platform may be for this one. */
     private static final Pattern PLATFORM =
             Pattern.compile("linux|windows|win32|mac|osx|darwin|aix|sunos|bsd|armv6|arm64|aarch");
+    /** Linux with another C library than the bundled runtime's. */
+    private static final Pattern OTHER_C = Pattern.compile("musl|android");
 
     /**
      * Ratis brings the whole of Netty and gRPC, with a second BoringSSL. Its messages travel over Artery here, so it needs only Netty's buffers.
@@ -70,7 +73,7 @@ public final class PackagedJars {
             for (ZipEntry entry : Collections.list(jar.entries())) {
                 String name = entry.getName();
                 boolean library = LIBRARY.matcher(name).matches();
-                boolean foreign = library && PLATFORM.matcher(name).find() && !own.matcher(name).find();
+                boolean foreign = library && isForeign(name.toLowerCase(Locale.ROOT), own);
                 if (!foreign && !UNUSED.matcher(name).find()) {
                     try (InputStream in = jar.getInputStream(entry)) {
                         byte[] content = in.readAllBytes();
@@ -79,6 +82,10 @@ public final class PackagedJars {
                 }
             }
         }
+    }
+
+    private static boolean isForeign(String library, Pattern own) {
+        return PLATFORM.matcher(library).find() && (!own.matcher(library).find() || OTHER_C.matcher(library).find());
     }
 
     private static void store(ZipOutputStream out, ZipEntry original, byte[] content) throws IOException {

@@ -1,5 +1,6 @@
 package io.zitipekko.api.metrics;
 
+import io.zitipekko.actors.controller.history.History;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -65,6 +66,7 @@ public final class ControllerMetrics implements AutoCloseable {
         this.controller = controller;
         this.meters = new NodeMeters(controller.settings().nodeId());
         gauges();
+        controller.history().status().ifPresent(on -> history());
         meters.lease(controller.fabric().lease());
         meters.gauge(
                 "ziti.certificate.remaining.seconds",
@@ -155,6 +157,15 @@ public final class ControllerMetrics implements AutoCloseable {
                                         && !member.id()
                                                 .equals(controller.cluster().self()))
                                 .count());
+    }
+
+    private void history() {
+        Supplier<History.Status> status = () -> controller.history().status().orElseThrow();
+        meters.gauge("ziti.history.bytes", "Size of the history's file", () -> status.get().bytes())
+                .gauge("ziti.history.writable", "1 if the history is being recorded", () -> status.get().problem().isEmpty() ? 1 : 0);
+        FunctionCounter.builder("ziti.history.lost", controller, unused -> status.get().lost())
+                .description("Events that the history has not recorded")
+                .register(meters.registry());
     }
 
     private Optional<ClusterMember> self() {

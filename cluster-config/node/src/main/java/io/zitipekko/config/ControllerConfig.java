@@ -1,5 +1,6 @@
 package io.zitipekko.config;
 
+import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.raft.RaftSettings.Timing;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
@@ -85,15 +86,15 @@ public record ControllerConfig(
 
     /** For work without listeners: such a controller also has no port for a fleet. */
     public ControllerConfig withoutFleet() {
-        return new ControllerConfig(
-                settings.withFleet(Optional.empty()),
-                dataDir,
-                web,
-                cluster,
-                events,
-                warnings,
-                openZitiStore,
-                certificates);
+        return with(settings.withFleet(Optional.empty()));
+    }
+
+    public ControllerConfig withHistory(HistorySettings history) {
+        return with(settings.withHistory(history));
+    }
+
+    private ControllerConfig with(ControllerSettings other) {
+        return new ControllerConfig(other, dataDir, web, cluster, events, warnings, openZitiStore, certificates);
     }
 
     /**

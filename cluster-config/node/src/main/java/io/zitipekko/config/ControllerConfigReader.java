@@ -1,5 +1,6 @@
 package io.zitipekko.config;
 
+import io.zitipekko.config.section.HistorySection;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
@@ -163,6 +164,7 @@ public final class ControllerConfigReader {
                 .withKeyFetch(KeyFetchSection.read(edge))
                 .withTokens(OidcSection.durations(edge, warnings))
                 .withFleet(FleetSection.ofController(root))
+                .withHistory(HistorySection.read(root, dataDir))
                 .withMaxStaleness(MaxStaleness.read(root))
                 .withPublicName(PublicSection.read(
                         root,

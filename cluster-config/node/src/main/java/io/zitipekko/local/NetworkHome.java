@@ -249,6 +249,8 @@ public record NetworkHome(Path folder, int portBase, int routers, int advertised
                   server_cert: %s
                   key: %s
                   ca: %s
+                history:
+                  enabled: true
                 # Routers and HTTP clients share one port; ALPN tells them apart.
                 ctrl:
                   listener: tls:%s

@@ -59,6 +59,7 @@ final class ConfigurationReferenceTest {
                 """
                 cluster: {dataDir: data, pekko: {host: localhost, port: 6262}}
                 ctrl: {listener: "tls:localhost:1280", options: {}}
+                history: {}
                 public: {address: net.example.com, acme: {}}
                 healthChecks: {}
                 network: {smart: {}}

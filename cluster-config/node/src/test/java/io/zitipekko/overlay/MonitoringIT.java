@@ -3,6 +3,11 @@ package io.zitipekko.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
+import io.zitipekko.actors.controller.history.HistoryQuery;
+import io.zitipekko.actors.controller.history.History;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.opentelemetry.proto.trace.v1.Status.StatusCode;
@@ -168,6 +173,28 @@ final class MonitoringIT {
             assertThat(bytes.get("ingress.rx")).isEqualTo(bytes.get("egress.tx"));
             assertThat(bytes.get("fabric.rx")).isEqualTo(bytes.get("fabric.tx"));
         });
+    }
+
+    @Test
+    void theHistoryHasTheDialWithItsPolicyEndAndBytes() {
+        History history = overlay.network().controller().context().history();
+        HistoryQuery query = HistoryQueryBuilder.builder()
+                .service(new Named("", MiniOverlay.ECHO))
+                .kinds(Set.of(HistoryRecord.Kind.CONNECTION))
+                .results(Set.of(HistoryRecord.Result.OK))
+                .build();
+
+        await().atMost(MiniOverlay.PATIENCE).untilAsserted(() -> assertThat(
+                        history.query(query).toCompletableFuture().join().records())
+                .singleElement()
+                .satisfies(record -> {
+                    assertThat(record.device().name()).isEqualTo("client");
+                    assertThat(record.host().name()).isNotEmpty();
+                    assertThat(record.allowedBy()).hasSize(1);
+                    assertThat(record.duration()).isPositive();
+                    assertThat(record.sent()).isGreaterThanOrEqualTo(BYTES);
+                    assertThat(record.received()).isGreaterThanOrEqualTo(BYTES);
+                }));
     }
 
     @Test

@@ -2,6 +2,9 @@ package io.zitipekko.actors.controller;
 
 import io.zitipekko.actors.controller.cleanup.ExpiringModel;
 import io.zitipekko.actors.controller.cleanup.GrantClock;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.Done;
+import io.zitipekko.actors.controller.history.store.RecordedHistory;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.diagnosis.Diagnosis;
 import io.zitipekko.actors.controller.directory.ControlAddresses;
@@ -146,7 +149,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             EventBus events = new EventBus();
             model.subscribe(
                     new ModelAudit(events, clock, cluster, settings.version().version()));
-            History history = History.OFF;
+            History history = settings.history().isOn() ? record(events, model) : History.OFF;
             NetworkKeys keys = new NetworkKeys(signingKeys, model);
             SessionSettings sessionSettings = sessionSettings(keys, model);
             SessionServices sessions = SessionServices.start(system, model, cluster, sessionSettings, events, clock);
@@ -182,6 +185,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                     sessions.peers().trials(),
                     events,
                     clock);
+            diagnosis.watchHistory(history);
             Running running = new Running(
                     new ControllerContext(
                             settings, model, cluster, fabric.directory(), sessions, oidc, events, history, clock),
@@ -232,6 +236,14 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
                         part.getRef().path().name(),
                         cause);
         return Behaviors.stopped();
+    }
+
+    private History record(EventBus events, Model model) {
+        RecordedHistory history = RecordedHistory.start(settings.history(), events, model::view, clock);
+        CoordinatedShutdown.get(system)
+                .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "close-history", () -> history.close()
+                        .thenApply(closed -> Done.getInstance()));
+        return history;
     }
 
     /** A lone controller always leads, so its model needs no gate. */

@@ -1,5 +1,6 @@
 package io.zitipekko.command.run;
 
+import java.util.function.UnaryOperator;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Passwords;
@@ -66,7 +67,7 @@ public final class ControllerCommand {
         @Override
         public Integer call() {
             accepted.apply(LOG::warn);
-            return new ControllerRun(file, () -> CompletableFuture.completedFuture(null)).run(this::ready);
+            return new ControllerRun(file, UnaryOperator.identity(), () -> CompletableFuture.completedFuture(null)).run(this::ready);
         }
 
         private void ready(ControllerConfig config, ControllerNode node) {

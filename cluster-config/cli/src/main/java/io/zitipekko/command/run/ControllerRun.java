@@ -1,5 +1,6 @@
 package io.zitipekko.command.run;
 
+import java.util.function.UnaryOperator;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
@@ -21,15 +22,20 @@ public final class ControllerRun {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerRun.class);
 
     private final Path file;
+    private final UnaryOperator<ControllerConfig> defaults;
     private final Supplier<CompletionStage<?>> beforeStop;
     /** The hooks of earlier starts last as long as the process, so they must not hold their controllers. */
     private @Nullable ControllerNode node;
 
     private CompletionStage<?> stopped = CompletableFuture.completedFuture(null);
 
-    /** @param beforeStop stops what would otherwise report the loss of this controller when the process is told to end */
-    public ControllerRun(Path file, Supplier<CompletionStage<?>> beforeStop) {
+    /**
+     * @param defaults sets what the file leaves open
+     * @param beforeStop stops what would otherwise report the loss of this controller when the process is told to end
+     */
+    public ControllerRun(Path file, UnaryOperator<ControllerConfig> defaults, Supplier<CompletionStage<?>> beforeStop) {
         this.file = file;
+        this.defaults = defaults;
         this.beforeStop = beforeStop;
     }
 
@@ -41,7 +47,7 @@ public final class ControllerRun {
     public int run(BiConsumer<ControllerConfig, ControllerNode> ready) {
         HeadStart.ofController();
         while (true) {
-            ControllerConfig config = ControllerConfigReader.read(file);
+            ControllerConfig config = defaults.apply(ControllerConfigReader.read(file));
             config.warnings().forEach(LOG::warn);
             try {
                 ControllerNode started = start(config);

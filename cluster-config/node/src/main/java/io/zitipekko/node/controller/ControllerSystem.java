@@ -1,5 +1,6 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.actors.controller.settings.HistorySettings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
@@ -196,7 +197,7 @@ final class ControllerSystem {
     static <T> CompletionStage<T> whileStopped(
             ControllerConfig file, Clock clock, Function<ControllerContext, CompletionStage<T>> work) {
         DataFolder.requireOwn(file.dataDir());
-        return start(file.withoutFleet(), clock)
+        return start(file.withoutFleet().withHistory(HistorySettings.OFF), clock)
                 .thenCompose(controller -> work.apply(controller.running().context())
                         .handle((result, failure) -> controller
                                 .stop()

@@ -1,5 +1,6 @@
 package io.zitipekko.node.controller;
 
+import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.controller.raft.folder.LogTail;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
@@ -76,7 +77,8 @@ final class StoreView implements Closeable {
         folders.addAll(paths(data, Files::isDirectory));
         for (Path path : paths(data, Files::isRegularFile)) {
             Path file = data.resolve(path);
-            if (LEFT_OUT.contains(path.getFileName().toString())) {
+            // The history is large, and a copy of its open file would be damaged.
+            if (LEFT_OUT.contains(path.getFileName().toString()) || path.startsWith(HistorySettings.FOLDER)) {
                 continue;
             }
             Content content;

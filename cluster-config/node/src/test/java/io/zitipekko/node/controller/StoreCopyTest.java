@@ -15,12 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StoreCopyTest {
     @Test
-    void copiesAllFilesExceptTheLockAndTheOpenCircuits(@TempDir Path folder) throws IOException {
+    void copiesAllFilesExceptTheLockTheOpenCircuitsAndTheHistory(@TempDir Path folder) throws IOException {
         Path data = folder.resolve("data");
         Files.createDirectories(data.resolve("raft/group/current"));
         Files.createDirectories(data.resolve("raft/group/sm"));
         Files.writeString(data.resolve("lock"), "");
         Files.writeString(data.resolve("circuits.json"), "{}");
+        Files.writeString(Files.createDirectory(data.resolve("history")).resolve("history.db"), "");
         Files.writeString(data.resolve("raft/group/current/log_inprogress_0"), "RaftLog1");
         Files.writeString(data.resolve("network"), "node=c1\n");
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
@@ -34,6 +35,7 @@ class StoreCopyTest {
         assertThat(copy.resolve("raft/group/sm")).isEmptyDirectory();
         assertThat(copy.resolve("lock")).doesNotExist();
         assertThat(copy.resolve("circuits.json")).doesNotExist();
+        assertThat(copy.resolve("history/history.db")).doesNotExist();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy)))
                 .isEqualTo("rwx------");
         assertThatThrownBy(() -> StoreCopy.copy(data, copy)).hasMessageContaining("exists: choose another");

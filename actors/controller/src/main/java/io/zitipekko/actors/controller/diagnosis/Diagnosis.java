@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.diagnosis;
 
+import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
@@ -101,6 +102,7 @@ public final class Diagnosis {
     private final Map<ServiceId, IdentityId> lastHosts = new ConcurrentHashMap<>();
 
     private volatile List<Webhook> webhooks = List.of();
+    private volatile History history = History.OFF;
 
     public Diagnosis(
             ControllerSettings settings,
@@ -149,6 +151,10 @@ public final class Diagnosis {
         certificates.problemOfPublicName = problem;
     }
 
+    public void watchHistory(History own) {
+        history = own;
+    }
+
     public void watchWebhooks(List<Webhook> all) {
         webhooks = List.copyOf(all);
     }
@@ -157,7 +163,7 @@ public final class Diagnosis {
     public Health health(int limit) {
         ModelView view = model.view();
         return new Health(
-                Health.controllers(cluster, fabric.lease(), limit),
+                Health.controllers(cluster, fabric.lease(), history, limit),
                 Health.routers(view, fabric, limit),
                 Health.services(view, fabric, dials, limit),
                 certificates.look(view, clock.instant(), limit),

@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.diagnosis;
 
+import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.output.Webhook;
@@ -64,11 +65,11 @@ public record Health(Section controllers, Section routers, Section services, Sec
                 .allMatch(section -> section.unhealthy() == 0);
     }
 
-    static Section controllers(ControllerCluster cluster, QuorumLease lease, int limit) {
-        return Section.of(cluster.members(), ClusterMember::id, member -> problem(cluster, lease, member), limit);
+    static Section controllers(ControllerCluster cluster, QuorumLease lease, History history, int limit) {
+        return Section.of(cluster.members(), ClusterMember::id, member -> problem(cluster, lease, history, member), limit);
     }
 
-    private static String problem(ControllerCluster cluster, QuorumLease lease, ClusterMember member) {
+    private static String problem(ControllerCluster cluster, QuorumLease lease, History history, ClusterMember member) {
         if (member.id().equals(cluster.self()) && lease.refusal().isPresent()) {
             return STALE;
         }
@@ -80,6 +81,10 @@ public record Health(Section controllers, Section routers, Section services, Sec
         }
         if (member.differs()) {
             return "has a model that differs from the leader's";
+        }
+        Optional<String> unrecorded = history.status().flatMap(History.Status::problem);
+        if (member.id().equals(cluster.self()) && unrecorded.isPresent()) {
+            return "records no history: " + unrecorded.get();
         }
         return member.behind().compareTo(LONGEST_LAG) > 0
                 ? "has lagged behind the leader for " + member.behind().toSeconds() + " s"

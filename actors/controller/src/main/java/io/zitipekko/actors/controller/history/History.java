@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.history;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -11,6 +12,18 @@ public interface History {
 
     /** Never blocks. Fails with {@link Unavailable}. */
     CompletionStage<HistoryPage> query(HistoryQuery query);
+
+    /** Empty if it is off. Never blocks. */
+    default Optional<Status> status() {
+        return Optional.empty();
+    }
+
+    /**
+     * @param problem why nothing is being recorded
+     * @param bytes size of the file
+     * @param lost events that were not recorded since the start
+     */
+    record Status(Optional<String> problem, long bytes, long lost) {}
 
     /** This controller cannot answer. The message says why, and reads well after the controller's name and a colon. */
     final class Unavailable extends RuntimeException {

@@ -54,7 +54,8 @@ public record ControllerSettings(
         TokenDurations tokens,
         Optional<FleetSettings> fleet,
         Optional<Duration> maxStaleness,
-        Optional<PublicName> publicName)
+        Optional<PublicName> publicName,
+        HistorySettings history)
         implements ControllerSettingsBuilder.With {
     public static final Duration DEFAULT_API_SESSION_TIMEOUT = Duration.ofMinutes(30);
     public static final String DEFAULT_TOTP_ISSUER = "openziti.io";
@@ -90,7 +91,8 @@ public record ControllerSettings(
                 TokenDurations.DEFAULT,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+ HistorySettings.OFF);
     }
 
     /** The retired keys and routers, which limit every check of a certificate at this controller. */

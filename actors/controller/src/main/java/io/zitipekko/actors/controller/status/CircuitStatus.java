@@ -37,6 +37,9 @@ public record CircuitStatus(
     /** The tag of a circuit whose connection can go on over another one. */
     public static final String RESUMABLE = "resumable";
 
+    /** The tag of a circuit that continues a connection. It has the first circuit's id, as the dialer gave it. */
+    public static final String RESUMES = "resumes";
+
     public CircuitStatus {
         nodes = List.copyOf(nodes);
         links = List.copyOf(links);

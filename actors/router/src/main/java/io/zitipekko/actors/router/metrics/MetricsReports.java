@@ -25,8 +25,8 @@ public final class MetricsReports {
     }
 
     /**
-     * Reports to every controller. Only the first one that accepts the report may create events from it, so the others
-     * get no usage.
+     * Reports to every controller. Only the first one that accepts the report may create events from it. The others need
+     * the usage for the history of their own circuits.
      */
     public void report() {
         metrics.measure();
@@ -43,7 +43,6 @@ public final class MetricsReports {
             if (taken && !propagated) {
                 propagated = true;
                 metrics.reported(usage);
-                body.clearUsageCounters();
             }
         }
     }

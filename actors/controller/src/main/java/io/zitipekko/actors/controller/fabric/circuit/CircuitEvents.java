@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
+import java.util.LinkedHashMap;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
@@ -82,6 +83,8 @@ final class CircuitEvents {
             long cost,
             Duration elapsed,
             boolean triedAgain) {
+        Map<String, String> all = new LinkedHashMap<>(tags);
+        dial.resume().ifPresent(request -> all.put(CircuitStatus.RESUMES, request.firstCircuit()));
         return new CircuitEvent(
                 at,
                 "failed",
@@ -93,7 +96,7 @@ final class CircuitEvents {
                 plan == null ? List.of() : plan.path().links(),
                 failure.cause().name(),
                 elapsed,
-                tags,
+                all,
                 plan == null ? null : route(plan, CircuitSockets.of(dial.clientData(), PeerData.EMPTY), cost, null),
                 triedAgain);
     }

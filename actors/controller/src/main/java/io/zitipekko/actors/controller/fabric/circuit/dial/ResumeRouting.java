@@ -77,7 +77,7 @@ public final class ResumeRouting {
             tags.put(CircuitStatus.RESUMABLE, "true");
         }
         dial.resume().ifPresent(request -> {
-            tags.put("resumes", request.firstCircuit());
+            tags.put(CircuitStatus.RESUMES, request.firstCircuit());
             tags.put("resumeReason", request.reason().label());
             if (request.protection() == Protection.VERIFIED) {
                 tags.put(CircuitStatus.VERIFIED, "true");

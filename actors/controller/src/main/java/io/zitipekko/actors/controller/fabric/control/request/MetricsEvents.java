@@ -1,5 +1,6 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
+import io.zitipekko.actors.controller.event.fabric.UsageCopy;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.controller.fabric.control.ControlContext;
@@ -27,22 +28,19 @@ public record MetricsEvents(ControlContext state) {
                         report.getSourceId(),
                         Metric.of(report, this::tags),
                         report.getDoNotPropagate()));
-        if (report.getDoNotPropagate()) {
-            return;
-        }
-        for (UsageCounter usage : report.getUsageCountersList()) {
-            state.events()
-                    .publish(new UsageEvent(
-                            now,
-                            report.getSourceId(),
-                            usage.getIntervalStartUtc(),
-                            Duration.ofSeconds(usage.getIntervalLength()),
-                            usage.getBucketsMap().entrySet().stream()
-                                    .map(circuit -> new UsageEvent.Circuit(
-                                            circuit.getKey(),
-                                            circuit.getValue().getTagsMap(),
-                                            circuit.getValue().getValuesMap()))
-                                    .toList()));
+        for (UsageCounter counter : report.getUsageCountersList()) {
+            UsageEvent usage = new UsageEvent(
+                    now,
+                    report.getSourceId(),
+                    counter.getIntervalStartUtc(),
+                    Duration.ofSeconds(counter.getIntervalLength()),
+                    counter.getBucketsMap().entrySet().stream()
+                            .map(circuit -> new UsageEvent.Circuit(
+                                    circuit.getKey(),
+                                    circuit.getValue().getTagsMap(),
+                                    circuit.getValue().getValuesMap()))
+                            .toList());
+            state.events().publish(report.getDoNotPropagate() ? new UsageCopy(usage) : usage);
         }
     }
 

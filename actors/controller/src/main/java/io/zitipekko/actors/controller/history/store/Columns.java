@@ -1,0 +1,69 @@
+package io.zitipekko.actors.controller.history.store;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The stored form of values. The writer and the reader must agree on it, in every release. */
+final class Columns {
+    private static final int LONGEST_TEXT = 300;
+    private static final int UUID_LENGTH = 36;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private Columns() {}
+
+    static String clipped(String text) {
+        return text.length() <= LONGEST_TEXT
+                ? text
+                : text.substring(0, text.offsetByCodePoints(LONGEST_TEXT, -1)) + "…";
+    }
+
+    /** Nearly all circuit ids are UUIDs, which need only 16 bytes. */
+    static Object ofCircuit(String id) {
+        UUID uuid = id.length() == UUID_LENGTH ? uuid(id) : null;
+        return uuid == null || !uuid.toString().equals(id)
+                ? clipped(id)
+                : ByteBuffer.allocate(2 * Long.BYTES)
+                        .putLong(uuid.getMostSignificantBits())
+                        .putLong(uuid.getLeastSignificantBits())
+                        .array();
+    }
+
+    private static @Nullable UUID uuid(String text) {
+        try {
+            return UUID.fromString(text);
+        } catch (IllegalArgumentException noUuid) {
+            return null;
+        }
+    }
+
+    static String toCircuit(@Nullable Object column) {
+        if (column instanceof byte[] bytes) {
+            ByteBuffer in = ByteBuffer.wrap(bytes);
+            return new UUID(in.getLong(), in.getLong()).toString();
+        }
+        return column == null ? "" : column.toString();
+    }
+
+    /** Makes a shorter index than the id itself. */
+    static int hashOfCircuit(String id) {
+        return clipped(id).hashCode();
+    }
+
+    static String ofPermits(List<Permit> permits) {
+        return permits.isEmpty() ? "" : JSON.valueToTree(permits).toString();
+    }
+
+    static List<Permit> toPermits(@Nullable String column) {
+        try {
+            return column == null ? List.of() : List.of(JSON.readValue(column, Permit[].class));
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

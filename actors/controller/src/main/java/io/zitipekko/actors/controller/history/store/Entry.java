@@ -1,0 +1,94 @@
+package io.zitipekko.actors.controller.history.store;
+
+import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
+import io.zitipekko.actors.controller.event.AlertEvent;
+import io.zitipekko.actors.controller.event.EntityChangeEvent;
+import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
+import io.zitipekko.actors.controller.event.access.DeviceEvent;
+import io.zitipekko.actors.controller.event.access.GrantEvent;
+import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.event.fabric.UsageEvent;
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.model.ModelView;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event that the history records.
+ *
+ * @param at when it was published here
+ * @param account whoever caused it. All limits count by account. An identity has several, so that its refusals cannot push
+ *     out its connections, and nothing that others can do in its name counts against it
+ * @param view the model at that time, for the names
+ */
+record Entry(Instant at, String account, Event event, ModelView view) {
+    private static final int BYTES_PER_WEIGHT = 500;
+    private static final Named UNKNOWN = new Named("", "unknown callers");
+
+    /** Null if the history leaves this event out. Runs on the thread of a dial, so it looks nothing up. */
+    static @Nullable String accountOf(Event event) {
+        if (event instanceof CircuitEvent circuit) {
+            return switch (circuit.eventType()) {
+                case "created", "deleted" -> dialer(circuit);
+                // A connection that waits to resume tries again and again.
+                case "failed" ->
+                    circuit.triedAgain() || circuit.tags().containsKey(CircuitStatus.RESUMES)
+                            ? null
+                            : "refusals of " + dialer(circuit);
+                default -> null;
+            };
+        }
+        if (event instanceof AccessRefused refused) {
+            return switch (refused.kind()) {
+                case SERVICE, CIRCUIT, TERMINATOR ->
+                    "refusals of " + (refused.identityId().isEmpty() ? refused.subject() : refused.identityId());
+                case ENROLLMENT -> "refused enrollments";
+                default -> null;
+            };
+        }
+        if (event instanceof AuthenticationEvent login) {
+            return (login.success() ? "logins of " : "refused logins of ") + login.identityId();
+        }
+        if (event instanceof DeviceEvent device) {
+            return device.eventType().equals("created")
+                    ? "devices of " + device.person().id()
+                    : null;
+        }
+        if (event instanceof GrantEvent grant) {
+            return "grants of " + grant.grant().holder();
+        }
+        if (event instanceof AccessRequestEvent request) {
+            return "requests of " + request.request().requester();
+        }
+        if (event instanceof EntityChangeEvent change) {
+            return Changes.isAdministrative(change)
+                    ? "changes by " + change.author().id()
+                    : null;
+        }
+        if (event instanceof AlertEvent alert) {
+            return Records.isRefusal(alert) ? "reports of " + alert.sourceId() : null;
+        }
+        return event instanceof UsageEvent usage ? "usage of " + usage.routerId() : null;
+    }
+
+    /** The identity, or else the router that dialed without one. */
+    static String dialer(CircuitEvent circuit) {
+        return circuit.tags().getOrDefault("clientId", circuit.clientId());
+    }
+
+    /** Whom a gap names if it concerns the records of this device and person. */
+    static Named whose(Named device, Named person) {
+        if (!device.equals(Named.NONE)) {
+            return device;
+        }
+        return person.equals(Named.NONE) ? UNKNOWN : person;
+    }
+
+    /** Its memory, counted in short events. */
+    int weight() {
+        return (int) Math.min(Integer.MAX_VALUE, 1 + event.weight() / BYTES_PER_WEIGHT);
+    }
+}

@@ -1,0 +1,185 @@
+package io.zitipekko.actors.controller.history.store;
+
+import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.fabric.UsageCopy;
+import io.zitipekko.actors.controller.history.History;
+import io.zitipekko.actors.controller.history.HistoryPage;
+import io.zitipekko.actors.controller.history.HistoryPage.Cause;
+import io.zitipekko.actors.controller.history.HistoryPage.Gap;
+import io.zitipekko.actors.controller.history.HistoryQuery;
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.history.store.HistoryWriter.Also;
+import io.zitipekko.actors.controller.settings.HistorySettings;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.transport.text.Explanation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * The history of a controller that records one. A publisher only puts its event into the {@link Backlog}. One thread
+ * commits that half a second later, and two others answer queries. No failure of the file reaches the controller.
+ */
+public final class RecordedHistory implements History {
+    private static final Duration COMMIT_AFTER = Duration.ofMillis(500);
+    private static final Duration REMOVE_OLD_EVERY = Duration.ofMinutes(1);
+    private static final Duration LONGEST_QUERY = Duration.ofSeconds(5);
+    private static final int READERS = 2;
+    private static final int WAITING_QUERIES = 64;
+
+    private final Supplier<ModelView> model;
+    private final InstantSource clock;
+    private final Backlog backlog;
+    private final HistoryWriter writer;
+    private final ScheduledThreadPoolExecutor writing =
+            new ScheduledThreadPoolExecutor(1, threads("ziti-history"), new ThreadPoolExecutor.DiscardPolicy());
+    private final ThreadPoolExecutor reading = new ThreadPoolExecutor(
+            READERS,
+            READERS,
+            1,
+            TimeUnit.MINUTES,
+            new ArrayBlockingQueue<>(WAITING_QUERIES),
+            threads("ziti-history-query"));
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private volatile EventBus.Subscription subscription = () -> {};
+
+    private RecordedHistory(
+            HistorySettings settings, Supplier<ModelView> model, InstantSource clock, HistoryWriter.FreeSpace disk) {
+        this.model = model;
+        this.clock = clock;
+        this.backlog = new Backlog(clock);
+        this.writer = new HistoryWriter(settings, clock, disk);
+        writing.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        reading.allowCoreThreadTimeOut(true);
+    }
+
+    /** Returns at once, and records all later events. */
+    public static RecordedHistory start(
+            HistorySettings settings, EventBus events, Supplier<ModelView> model, InstantSource clock) {
+        return start(settings, events, model, clock, folder -> Files.getFileStore(folder)
+                .getUsableSpace());
+    }
+
+    static RecordedHistory start(
+            HistorySettings settings,
+            EventBus events,
+            Supplier<ModelView> model,
+            InstantSource clock,
+            HistoryWriter.FreeSpace disk) {
+        RecordedHistory history = new RecordedHistory(settings, model, clock, disk);
+        var unused = history.writing.scheduleWithFixedDelay(
+                () -> history.commit(Also.REMOVE_OLD), 0, REMOVE_OLD_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        history.subscription = events.subscribe(history::offer);
+        return history;
+    }
+
+    private static ThreadFactory threads(String name) {
+        return work -> {
+            Thread thread = new Thread(work, name);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
+
+    private void offer(Event published) {
+        Event event = published instanceof UsageCopy copy ? copy.usage() : published;
+        String account = Entry.accountOf(event);
+        if (account != null && backlog.offer(new Entry(clock.instant(), account, event, model.get()))) {
+            var unused = writing.schedule(this::commitWaiting, COMMIT_AFTER.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void commitWaiting() {
+        if (backlog.waitingSince().isPresent()) {
+            commit(Also.NOTHING);
+        }
+    }
+
+    private void commit(Also also) {
+        if (!closed.isDone() && writer.commit(backlog.take(), also)) {
+            writing.execute(() -> commit(also));
+        }
+    }
+
+    /** Has all events that were published before it, or else a gap for those that a slow disk holds up. */
+    @Override
+    public CompletionStage<HistoryPage> query(HistoryQuery query) {
+        long deadline = System.nanoTime() + LONGEST_QUERY.toNanos();
+        CompletableFuture<HistoryPage> page = new CompletableFuture<>();
+        Instant now = clock.instant();
+        Instant waiting = backlog.waitingSince().orElse(now);
+        try {
+            reading.execute(() -> {
+                try {
+                    page.complete(answer(query, new Gap(waiting, now, Cause.OVERLOAD, Named.NONE, 0), deadline));
+                } catch (SQLException | IOException | RuntimeException | LinkageError e) {
+                    page.completeExceptionally(new Unavailable(unreadable(e)));
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            page.completeExceptionally(new Unavailable(
+                    reading.isShutdown() ? "it is stopping" : "too many queries of its history wait; try again"));
+        }
+        return page;
+    }
+
+    private HistoryPage answer(HistoryQuery query, Gap ifHeldUp, long deadline) throws SQLException, IOException {
+        boolean isCommitted = CompletableFuture.supplyAsync(
+                        () -> {
+                            commitWaiting();
+                            return true;
+                        },
+                        writing)
+                .completeOnTimeout(false, (deadline - System.nanoTime()) / 2, TimeUnit.NANOSECONDS)
+                .join();
+        List<Gap> unwritten = new ArrayList<>(writer.unwritten());
+        if (!isCommitted) {
+            unwritten.add(ifHeldUp);
+        }
+        return HistoryReader.answer(writer.path(), query, unwritten, () -> System.nanoTime() - deadline > 0);
+    }
+
+    private String unreadable(Throwable failure) {
+        if (failure instanceof SQLException sql && Sql.isInterrupt(sql)) {
+            return "the query of its history took more than " + LONGEST_QUERY.toSeconds()
+                    + " s; ask for a shorter time";
+        }
+        return "its history cannot be read: " + writer.status().problem().orElse(Explanation.of(failure));
+    }
+
+    @Override
+    public Optional<Status> status() {
+        return Optional.of(writer.status());
+    }
+
+    /** Commits what waits, and closes the file. Idempotent. */
+    public CompletionStage<Void> close() {
+        subscription.close();
+        reading.shutdown();
+        writing.execute(() -> {
+            if (!closed.isDone()) {
+                writer.commit(backlog.take(), Also.STOP);
+                writer.close();
+                writing.shutdown();
+                closed.complete(null);
+            }
+        });
+        return closed;
+    }
+}

@@ -1,0 +1,253 @@
+package io.zitipekko.actors.controller.history.store;
+
+import java.time.Duration;
+import io.zitipekko.transport.text.DayDuration;
+import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.entity.AccessRequest;
+import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
+import io.zitipekko.actors.controller.event.AlertEvent;
+import io.zitipekko.actors.controller.event.EntityChangeEvent;
+import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
+import io.zitipekko.actors.controller.event.access.DeviceEvent;
+import io.zitipekko.actors.controller.event.access.GrantEvent;
+import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
+import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
+import io.zitipekko.actors.controller.history.HistoryRecord.Result;
+import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.id.ServicePolicyId;
+import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.actors.model.type.EdgeRouters;
+import io.zitipekko.actors.model.type.Grants;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Turns an entry into a record, with the names of its time. */
+final class Records {
+    private static final int MAX_PERMITS = 8;
+    /** The refusals that a router decides alone. Its other alerts repeat a controller's answer. */
+    private static final Pattern ROUTERS_OWN =
+            Pattern.compile("dial refused: (no policies provide access|posture checks failed)");
+
+    private final Entry entry;
+    private final ModelView view;
+
+    Records(Entry entry) {
+        this.entry = entry;
+        this.view = entry.view();
+    }
+
+    static boolean isRefusal(AlertEvent alert) {
+        return alert.sourceType().equals("router")
+                && ROUTERS_OWN.matcher(alert.message()).lookingAt();
+    }
+
+    static String serviceId(CircuitEvent circuit) {
+        return circuit.serviceId().substring(circuit.serviceId().lastIndexOf('@') + 1);
+    }
+
+    /** The event must have an account, and be no usage. */
+    HistoryRecordBuilder record() {
+        Event event = entry.event();
+        if (event instanceof CircuitEvent circuit) {
+            return of(circuit);
+        }
+        if (event instanceof AccessRefused refused) {
+            return of(refused);
+        }
+        if (event instanceof AuthenticationEvent login) {
+            IdentityId identity = login.identityId();
+            return begin(Kind.LOGIN, login.success() ? Result.OK : Result.REFUSED, identity == null ? "" : identity.value())
+                    .detail(login.method().wireName() + from(login.remoteAddress())
+                            + (login.success() ? "" : ": " + login.reason()));
+        }
+        if (event instanceof DeviceEvent device) {
+            return begin(Kind.LOGIN, Result.OK, "")
+                    .person(named(device.person()))
+                    .device(new Named(device.device().id().value(), device.device().name()))
+                    .detail("new device" + from(device.remoteAddress()));
+        }
+        if (event instanceof GrantEvent grant) {
+            return of(grant);
+        }
+        if (event instanceof AccessRequestEvent request) {
+            return of(request);
+        }
+        if (event instanceof EntityChangeEvent change) {
+            return of(change);
+        }
+        return of((AlertEvent) event);
+    }
+
+    private HistoryRecordBuilder of(CircuitEvent circuit) {
+        String dialer = Entry.dialer(circuit);
+        String service = serviceId(circuit);
+        String cause = circuit.failureCause();
+        String host = circuit.tags().getOrDefault("hostId", "");
+        if (host.isEmpty() && !circuit.nodes().isEmpty()) {
+            host = circuit.nodes().get(circuit.nodes().size() - 1).value();
+        }
+        // The entities may be gone by now, but the controller has admitted these ids.
+        HistoryRecordBuilder record = begin(Kind.CONNECTION, cause == null ? Result.OK : Result.FAILED, dialer)
+                .device(party(dialer).orElse(new Named(dialer, "")))
+                .service(service(service).orElse(new Named(service, "")))
+                .host(party(host).orElse(new Named(host, "")))
+                .verified(circuit.tags().containsKey(CircuitStatus.VERIFIED))
+                .detail(cause == null ? "" : cause.toLowerCase(Locale.ROOT).replace('_', ' '));
+        return circuit.tags().containsKey("clientId") ? record.allowedBy(permits(dialer, service)) : record;
+    }
+
+    private List<Permit> permits(String identity, String service) {
+        return view.policies().grants(new IdentityId(identity), new ServiceId(service), PolicyType.DIAL).stream()
+                .map(this::permit)
+                .sorted(Comparator.comparing(permit -> !permit.grant()))
+                .limit(MAX_PERMITS)
+                .toList();
+    }
+
+    private Permit permit(ServicePolicyId id) {
+        return Grants.ofPolicy(view, id).map(Records::permit).orElseGet(() -> {
+            String name =
+                    view.get(ServicePolicies.TYPE, id).map(ServicePolicy::name).orElse("");
+            return new Permit(id.value(), Columns.clipped(name), false, "");
+        });
+    }
+
+    private static Permit permit(Grant grant) {
+        return new Permit(grant.id().value(), "grant-" + grant.id(), true, grant.reason());
+    }
+
+    private HistoryRecordBuilder of(AccessRefused refused) {
+        if (refused.kind() == AccessRefused.RequestKind.ENROLLMENT) {
+            return begin(Kind.LOGIN, Result.REFUSED, "")
+                    .detail("enrollment" + from(refused.from()) + ": " + refused.reason());
+        }
+        Optional<Named> service = service(refused.serviceId());
+        return begin(Kind.CONNECTION, Result.REFUSED, refused.identityId())
+                .service(service.orElse(Named.NONE))
+                .detail((refused.object().startsWith(PolicyType.BIND.toString()) ? "hosting: " : "")
+                        + (service.isEmpty() && !refused.serviceId().isEmpty() ? "unknown service: " : "")
+                        + refused.reason());
+    }
+
+    /** It is only the router's word, so the record names the router, and has this controller's time. */
+    private HistoryRecordBuilder of(AlertEvent alert) {
+        Matcher reason = ROUTERS_OWN.matcher(alert.message());
+        String service = alert.relatedEntities().getOrDefault("service", "");
+        return begin(Kind.CONNECTION, Result.REFUSED, alert.relatedEntities().getOrDefault("identity", ""))
+                .service(service(service).orElse(Named.NONE))
+                .detail((reason.lookingAt() ? reason.group(1) : "") + " (reported by router "
+                        + router(alert).name() + ")");
+    }
+
+    Named router(AlertEvent alert) {
+        return party(alert.sourceId()).orElse(new Named(alert.sourceId(), alert.sourceId()));
+    }
+
+    private HistoryRecordBuilder of(GrantEvent event) {
+        Grant grant = event.grant();
+        Named holder = new Named(grant.holder().value(), event.holderName());
+        HistoryRecordBuilder record = grant.personId() == null
+                ? begin(Kind.GRANT, Result.OK, holder.id()).device(holder)
+                : begin(Kind.GRANT, Result.OK, "").person(holder);
+        String until = ", until " + grant.expiresAt().truncatedTo(ChronoUnit.SECONDS);
+        return record.service(new Named(grant.serviceId().value(), event.serviceName()))
+                .allowedBy(List.of(permit(grant)))
+                .detail(
+                        switch (event.eventType()) {
+                            case "created" -> "granted by " + grant.grantedBy() + until;
+                            case "extended" -> "extended by " + event.author().name() + until;
+                            case "ended" -> "ended by " + event.author().name();
+                            default -> event.eventType();
+                        });
+    }
+
+    private HistoryRecordBuilder of(AccessRequestEvent event) {
+        AccessRequest request = event.request();
+        AccessRequest.Decision decision = request.decision();
+        PersonId person = request.personId();
+        String what = event.eventType()
+                + (decision == null ? "" : " by " + decision.deciderName())
+                + " (request " + request.id() + ", for "
+                + DayDuration.text(Duration.ofSeconds(request.durationSeconds())) + ")";
+        String why = decision == null ? request.reason() : decision.comment();
+        return begin(Kind.REQUEST, request.status() == AccessRequest.Status.DENIED ? Result.REFUSED : Result.OK, "")
+                .person(person == null ? Named.NONE : new Named(person.value(), event.personName()))
+                .device(new Named(request.identityId().value(), event.identityName()))
+                .service(new Named(request.serviceId().value(), event.serviceName()))
+                .detail(why.isEmpty() ? what : what + ": " + why);
+    }
+
+    private HistoryRecordBuilder of(EntityChangeEvent change) {
+        Proposal.Author author = change.author();
+        String name = author.type().equals("scim") ? "SCIM of " + author.name() : author.name();
+        HistoryRecordBuilder record = begin(Kind.CHANGE, Result.OK, author.id())
+                .device(new Named(author.id(), name))
+                .detail(Changes.describe(change));
+        return Changes.entity(change) instanceof Service service
+                ? record.service(new Named(service.id().value(), service.name()))
+                : record;
+    }
+
+    /** Leaves out an unknown identity, because a caller can make up any number of them. */
+    private HistoryRecordBuilder begin(Kind kind, Result result, String identity) {
+        Optional<Named> device = party(identity);
+        return HistoryRecord.of(entry.at(), kind, result)
+                .device(device.orElse(Named.NONE))
+                .person(device.flatMap(known -> Devices.owner(view, new IdentityId(identity)))
+                        .map(Records::named)
+                        .orElse(Named.NONE));
+    }
+
+    private static Named named(Person person) {
+        return new Named(person.id().value(), person.name());
+    }
+
+    /** An identity or a router. */
+    private Optional<Named> party(String id) {
+        return !EntityId.isPossible(id)
+                ? Optional.empty()
+                : view.get(Identities.TYPE, new IdentityId(id))
+                        .map(Identity::name)
+                        .or(() -> view.get(EdgeRouters.TYPE, new RouterId(id)).map(EdgeRouter::name))
+                        .map(name -> new Named(id, name));
+    }
+
+    private Optional<Named> service(String id) {
+        return !EntityId.isPossible(id)
+                ? Optional.empty()
+                : view.get(Services.TYPE, new ServiceId(id)).map(service -> new Named(id, service.name()));
+    }
+
+    /** Without the port, which differs each time. */
+    private static String from(String address) {
+        int port = address.lastIndexOf(':');
+        return address.isEmpty() ? "" : " from " + (port < 0 ? address : address.substring(0, port));
+    }
+}

@@ -1,0 +1,106 @@
+package io.zitipekko.actors.controller.history.store;
+
+import io.zitipekko.actors.controller.history.HistoryPage.Cause;
+import io.zitipekko.actors.controller.history.HistoryPage.Gap;
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.settings.HistorySettings;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Keeps the history within its limits. When it is full, the accounts that take the most room lose their oldest records. So
+ * whoever fills it pushes out nobody who has less. Each step is short, so that new records need not wait.
+ */
+record Retention(HistoryFile file, HistorySettings settings) {
+    private static final int AT_ONCE = 2000;
+    private static final int ACCOUNTS_AT_ONCE = 200;
+    /** A step takes at most a twentieth of an account, so that similar accounts shrink together. */
+    private static final int SHARE = 20;
+
+    private static final int SPARE_PAGES = 1024;
+    /** Routers report bytes each minute, and catch up after an outage. */
+    private static final Duration BYTES_COME_WITHIN = Duration.ofMinutes(30);
+
+    private record Account(long id, long bytes) {}
+
+    private record Lost(Gap gap, Named person) {}
+
+    /** @return whether more is to be removed */
+    boolean removeOld(Instant now) throws SQLException {
+        long limit = HistoryRecord.positionOf(now.minus(settings.maxAge()));
+        int removed = file.sql.change(
+                "DELETE FROM records WHERE position IN (SELECT position FROM records WHERE position < ? LIMIT ?)",
+                limit,
+                AT_ONCE);
+        if (removed == AT_ONCE) {
+            return true;
+        }
+        file.sql.change("DELETE FROM gaps WHERE end < ?", limit);
+        file.sql.change(
+                "DELETE FROM resumes WHERE ended < ? OR position NOT IN (SELECT position FROM records)",
+                HistoryRecord.positionOf(now.minus(BYTES_COME_WITHIN)));
+        file.removeNamesBefore(
+                file.sql.number("SELECT min(position) FROM records").orElse(Long.MAX_VALUE));
+        return false;
+    }
+
+    /** @return whether more is to be removed */
+    boolean makeRoom() throws SQLException {
+        long free = pragma("freelist_count");
+        long pages = pragma("page_count");
+        long allowed = settings.maxSize() / pragma("page_size");
+        if (free > SPARE_PAGES || free > 0 && pages > allowed) {
+            file.sql.script("PRAGMA incremental_vacuum(" + SPARE_PAGES + ")");
+            return pragma("page_count") < pages;
+        }
+        if (pages <= allowed) {
+            return false;
+        }
+        List<Account> largest = file.sql.rows(
+                "SELECT id, bytes FROM names WHERE bytes > 0 ORDER BY bytes DESC LIMIT ?",
+                row -> new Account(row.getLong(1), row.getLong(2)),
+                ACCOUNTS_AT_ONCE);
+        long left = AT_ONCE;
+        for (Account account : largest) {
+            long most = largest.get(0).bytes();
+            if (left > 0 && account.bytes() >= most - most / SHARE) {
+                long records = Math.min(left, 1 + account.bytes() / HistoryFile.RECORD_BYTES / SHARE);
+                removeOldest(account, records);
+                left -= records;
+            }
+        }
+        return !largest.isEmpty();
+    }
+
+    private void removeOldest(Account account, long records) throws SQLException {
+        String oldest = "(SELECT position FROM records WHERE account = ? ORDER BY position LIMIT ?)";
+        for (Lost lost : file.sql.rows(
+                "SELECT min(position), max(position), sum(count), d.ref, d.name, p.ref, p.name FROM records"
+                        + " LEFT JOIN names d ON d.id = device LEFT JOIN names p ON p.id = person"
+                        + " WHERE position IN " + oldest + " GROUP BY device, person",
+                row -> new Lost(
+                        new Gap(
+                                HistoryRecord.timeOf(row.getLong(1)),
+                                HistoryRecord.timeOf(row.getLong(2)),
+                                Cause.SIZE_LIMIT,
+                                Entry.whose(HistoryReader.named(row, 4), HistoryReader.named(row, 6)),
+                                row.getLong(3)),
+                        HistoryReader.named(row, 6)),
+                account.id(),
+                records)) {
+            file.add(lost.gap(), lost.person());
+        }
+        file.sql.change("DELETE FROM records WHERE position IN " + oldest, account.id(), records);
+    }
+
+    long bytes() throws SQLException {
+        return pragma("page_count") * pragma("page_size");
+    }
+
+    private long pragma(String name) throws SQLException {
+        return file.sql.number("PRAGMA " + name).orElseThrow();
+    }
+}

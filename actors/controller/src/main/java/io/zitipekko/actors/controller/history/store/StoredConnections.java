@@ -1,0 +1,93 @@
+package io.zitipekko.actors.controller.history.store;
+
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.OptionalLong;
+
+/**
+ * Adds to the record of a connection what becomes known later: resumes, its end and its bytes. Dialers and routers can
+ * choose circuit ids, so an id alone never finds a record: the device and service must match too, or the ingress router.
+ */
+record StoredConnections(Sql sql) {
+    /** Bounds the work of a search, however many records have the same id or hash. */
+    private static final String WITH_ID = "SELECT position FROM"
+            + " (SELECT * FROM records WHERE hash = ? ORDER BY position DESC LIMIT 32) WHERE connection = ?";
+
+    /** The record of the connection that began with this circuit. */
+    OptionalLong find(String circuit, String deviceId, String serviceId) throws SQLException {
+        return sql.number(
+                WITH_ID + " AND ifnull((SELECT ref FROM names WHERE id = device), '') = ?"
+                        + " AND (SELECT ref FROM names WHERE id = service) = ?",
+                Columns.hashOfCircuit(circuit),
+                Columns.ofCircuit(circuit),
+                deviceId,
+                serviceId);
+    }
+
+    /** The connection goes on over this circuit. Its earlier ones can only get bytes from now on. */
+    void resumed(long position, String circuit, String ingress, Instant at) throws SQLException {
+        sql.change(
+                "UPDATE resumes SET ended = ? WHERE position = ? AND ended IS NULL",
+                HistoryRecord.positionOf(at),
+                position);
+        sql.change(
+                "DELETE FROM resumes WHERE rowid IN"
+                        + " (SELECT rowid FROM resumes WHERE position = ? ORDER BY rowid DESC LIMIT -1 OFFSET 15)",
+                position);
+        sql.change(
+                "INSERT OR REPLACE INTO resumes VALUES(?, ?, ?, NULL)", Columns.ofCircuit(circuit), position, ingress);
+        sql.change("UPDATE records SET millis = NULL WHERE position = ?", position);
+    }
+
+    /** @return false if no record has this circuit */
+    boolean ended(String circuit, String deviceId, String serviceId, Instant at) throws SQLException {
+        OptionalLong first = find(circuit, deviceId, serviceId);
+        if (first.isPresent()) {
+            if (sql.number("SELECT 1 FROM resumes WHERE position = ?", first.getAsLong())
+                    .isEmpty()) {
+                lasted(first.getAsLong(), at);
+            }
+            return true;
+        }
+        Object id = Columns.ofCircuit(circuit);
+        OptionalLong current = sql.number(
+                "UPDATE resumes SET ended = ? WHERE circuit = ? AND ended IS NULL RETURNING position",
+                HistoryRecord.positionOf(at),
+                id);
+        if (current.isPresent()) {
+            lasted(current.getAsLong(), at);
+            return true;
+        }
+        return sql.number("SELECT 1 FROM resumes WHERE circuit = ?", id).isPresent();
+    }
+
+    /** Rounds up, because a position may be a little after its time. */
+    void lasted(long position, Instant end) throws SQLException {
+        sql.change(
+                "UPDATE records SET millis = max(ifnull(millis, 0), (? - position + 999) / 1000) WHERE position = ?",
+                HistoryRecord.positionOf(end),
+                position);
+    }
+
+    /** The record that gets a router's bytes for this circuit; empty unless the circuit begins at that router. */
+    OptionalLong meteredBy(String router, String circuit) throws SQLException {
+        Object id = Columns.ofCircuit(circuit);
+        return sql.number(
+                WITH_ID + " AND (SELECT ref FROM names WHERE id = ingress) = ?"
+                        + " UNION ALL SELECT position FROM resumes WHERE circuit = ? AND ingress = ?",
+                Columns.hashOfCircuit(circuit),
+                id,
+                router,
+                id,
+                router);
+    }
+
+    void moved(long position, long sent, long received) throws SQLException {
+        sql.change(
+                "UPDATE records SET sent = ifnull(sent, 0) + ?, received = ifnull(received, 0) + ? WHERE position = ?",
+                sent,
+                received,
+                position);
+    }
+}

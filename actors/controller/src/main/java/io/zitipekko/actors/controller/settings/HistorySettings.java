@@ -1,0 +1,29 @@
+package io.zitipekko.actors.controller.settings;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The history of one controller.
+ *
+ * @param enabled empty if the config file does not say, which counts as off
+ * @param maxSize bytes of its file
+ */
+public record HistorySettings(Optional<Boolean> enabled, Path folder, Duration maxAge, long maxSize) {
+    /** In the data directory. */
+    public static final String FOLDER = "history";
+
+    public static final Duration DEFAULT_AGE = Duration.ofDays(30);
+    public static final long DEFAULT_SIZE = 1L << 30;
+    public static final HistorySettings OFF =
+            new HistorySettings(Optional.of(false), Path.of(FOLDER), DEFAULT_AGE, DEFAULT_SIZE);
+
+    public boolean isOn() {
+        return enabled.orElse(false);
+    }
+
+    public HistorySettings onByDefault() {
+        return new HistorySettings(Optional.of(enabled.orElse(true)), folder, maxAge, maxSize);
+    }
+}

@@ -1,0 +1,552 @@
+package io.zitipekko.actors.controller.history.store;
+
+import static io.zitipekko.actors.model.Samples.THEN;
+import static io.zitipekko.actors.model.Samples.put;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import io.zitipekko.actors.controller.event.AlertEvent;
+import io.zitipekko.actors.controller.event.EntityChangeEvent;
+import io.zitipekko.actors.controller.event.Event;
+import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
+import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
+import io.zitipekko.actors.controller.event.access.GrantEvent;
+import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
+import io.zitipekko.actors.controller.event.fabric.UsageCopy;
+import io.zitipekko.actors.controller.event.fabric.UsageEvent;
+import io.zitipekko.actors.controller.history.History;
+import io.zitipekko.actors.controller.history.HistoryPage;
+import io.zitipekko.actors.controller.history.HistoryPage.Cause;
+import io.zitipekko.actors.controller.history.HistoryPage.Gap;
+import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
+import io.zitipekko.actors.controller.history.HistoryRecord.Permit;
+import io.zitipekko.actors.controller.history.HistoryRecord.Result;
+import io.zitipekko.actors.controller.history.Named;
+import io.zitipekko.actors.controller.settings.HistorySettings;
+import io.zitipekko.actors.controller.status.CircuitSockets;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.AccessRequest;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.id.AccessRequestId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.actors.model.type.Grants;
+import io.zitipekko.actors.model.type.People;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.writer.InMemoryModel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RecordedHistoryTest {
+    private static final Instant START = THEN.truncatedTo(ChronoUnit.MINUTES);
+    private static final Person ALICE = Samples.person("alice");
+    private static final Grant GRANT = Samples.grant("g1", ALICE.id(), "db");
+    private static final String FIRST = "0c0ffee0-0000-4000-8000-000000000001";
+    private static final long SMALL = 256 << 10;
+
+    private final InMemoryModel model = InMemoryModel.create();
+    private final EventBus events = new EventBus();
+    private volatile Instant now = START;
+    private volatile CompletableFuture<Long> freeSpace = CompletableFuture.completedFuture(Long.MAX_VALUE);
+    private RecordedHistory history;
+
+    @TempDir
+    Path temp;
+
+    private Path folder;
+
+    @BeforeEach
+    void aNetwork() {
+        commit(
+                put(People.TYPE, ALICE),
+                put(Samples.identity("bob")),
+                put(Samples.identity("server")),
+                put(Samples.service("db")),
+                put(Samples.service("web")));
+        commit(Devices.create(ALICE, new IdentityId("laptop"), "", AuthPolicies.DEFAULT, null, THEN)
+                .toArray(Change[]::new));
+        commit(put(Grants.TYPE, GRANT));
+        folder = temp.resolve("a folder?mode=memory#%");
+        start(HistorySettings.DEFAULT_SIZE);
+    }
+
+    @AfterEach
+    void stop() {
+        history.close().toCompletableFuture().join();
+    }
+
+    @Test
+    void aConnectionHasItsGrantDurationAndBytesAndTheNamesOfItsTime() {
+        open(FIRST, "laptop", "db", "verified", "true");
+        commit(Samples.replace(Services.TYPE, Samples.service("db"), Samples.service("db", "renamed", List.of())));
+        commit(Samples.delete(People.TYPE, "alice"));
+        pass(Duration.ofSeconds(90));
+        close(FIRST, "laptop", "db");
+        events.publish(usage("r1", FIRST, 100, 2000));
+        events.publish(new UsageCopy(usage("r1", FIRST, 1, 2)));
+
+        HistoryRecord record = only(query());
+        assertThat(record.at()).isEqualTo(START);
+        assertThat(record.person()).isEqualTo(new Named("alice", ALICE.name()));
+        assertThat(record.device().id()).isEqualTo("laptop");
+        assertThat(record.service())
+                .isEqualTo(new Named("db", Samples.service("db").name()));
+        assertThat(record.host().id()).isEqualTo("server");
+        assertThat(record.allowedBy()).containsExactly(new Permit("g1", "grant-g1", true, GRANT.reason()));
+        assertThat(record.connectionId()).isEqualTo(FIRST);
+        assertThat(record.duration()).isEqualTo(Duration.ofSeconds(90));
+        assertThat(List.of(record.sent(), record.received())).containsExactly(101L, 2002L);
+        assertThat(record.verified()).isTrue();
+    }
+
+    @Test
+    void aResumedConnectionIsOneRecordAlsoAcrossARestart() {
+        open(FIRST, "laptop", "db");
+        pass(Duration.ofSeconds(10));
+        events.publish(circuit("failed", "attempt", "laptop", "db", "resumes", FIRST));
+        open("second", "laptop", "db", "resumes", FIRST);
+        close(FIRST, "laptop", "db");
+        assertThat(only(query()).duration()).isNull();
+
+        restart(HistorySettings.DEFAULT_SIZE);
+        pass(Duration.ofHours(2));
+        restart(HistorySettings.DEFAULT_SIZE);
+        close("second", "laptop", "db", "resumes", FIRST);
+        open("third", "laptop", "db", "resumes", FIRST);
+        pass(Duration.ofSeconds(5));
+        close("third", "laptop", "db", "resumes", FIRST);
+        List.of(FIRST, "second", "third").forEach(id -> events.publish(usage("r1", id, 1, 10)));
+
+        HistoryRecord record = only(query());
+        assertThat(record.duration()).isEqualTo(Duration.ofHours(2).plusSeconds(15));
+        assertThat(record.received()).isEqualTo(30);
+    }
+
+    @Test
+    void nobodyChangesAnothersRecordByNamingItsCircuit() {
+        open(FIRST, "laptop", "db");
+        open("claim", "bob", "db", "resumes", FIRST);
+        open("elsewhere", "laptop", "web", "resumes", FIRST);
+        close("claim", "bob", "db", "resumes", FIRST);
+        events.publish(usage("stolen", FIRST, 5, 5));
+        events.publish(usage("r1", FIRST, -5, Long.MIN_VALUE));
+
+        assertThat(records(query().connections(List.of(FIRST))))
+                .extracting(r -> r.device().id(), r -> r.service().id(), r -> r.duration() != null, r -> r.sent())
+                .containsExactly(
+                        tuple("laptop", "web", false, null),
+                        tuple("bob", "db", true, null),
+                        tuple("laptop", "db", false, null));
+    }
+
+    @Test
+    void anAdoptedCircuitIsRecordedAtItsEndWithoutGuessingItsPolicy() {
+        close(FIRST, "laptop", "db");
+
+        HistoryRecord record = only(query());
+        assertThat(record.at()).isEqualTo(START.minusSeconds(7));
+        assertThat(record.duration()).isEqualTo(Duration.ofSeconds(7));
+        assertThat(record.allowedBy()).isEmpty();
+    }
+
+    @Test
+    void selectsAndPagesNewestFirst() {
+        open("1", "laptop", "db");
+        open("2", "bob", "db");
+        pass(Duration.ofHours(1));
+        open("3", "laptop", "web");
+        refuse("bob", "web", "no");
+
+        assertThat(ids(query().person(new Named("", ALICE.name())))).containsExactly("3", "1");
+        assertThat(ids(query().device(new Named("bob", "")).service(new Named("db", ""))))
+                .containsExactly("2");
+        assertThat(ids(query().person(new Named("", "")))).isEmpty();
+        assertThat(ids(query().person(new Named("", "' OR 1=1 --")))).isEmpty();
+        assertThat(ids(query().until(now))).containsExactly("2", "1");
+        assertThat(ids(query().since(now).results(Set.of(Result.OK)))).containsExactly("3");
+        assertThat(only(query().results(Set.of(Result.REFUSED))).device().id()).isEqualTo("bob");
+        assertThat(ids(query().kinds(Set.of(Kind.LOGIN)))).isEmpty();
+        HistoryPage first = page(query().limit(3));
+        HistoryPage second = page(query().limit(3).before(first.records().get(2).position()));
+        assertThat(List.of(first.more(), second.more())).containsExactly(true, false);
+        assertThat(second.records()).extracting(HistoryRecord::connectionId).containsExactly("1");
+        assertThat(first.oldest()).isEqualTo(START);
+    }
+
+    @Test
+    void recordsAfterAStepBackOfTheClockKeepTheirTimeAndReplaceNothing() {
+        open("1", "bob", "db");
+        pass(Duration.ofHours(1));
+        open("2", "bob", "db");
+        now = START;
+        open("3", "bob", "db");
+
+        assertThat(ids(query())).containsExactly("2", "3", "1");
+    }
+
+    @Test
+    void manyConnectionsOfOneIdentityShareARecordWithTheirBytes() {
+        for (int i = 0; i < Recorder.SINGLE_CONNECTIONS + 30; i++) {
+            open("c" + i, "bob", "web");
+        }
+        open("resumed", "bob", "web", "resumes", "c149");
+        open("hidden", "bob", "db");
+        open(FIRST, "laptop", "web");
+        pass(Duration.ofSeconds(3));
+        close("c140", "bob", "web");
+        List.of("c140", "resumed").forEach(id -> events.publish(usage("r1", id, 4, 0)));
+
+        List<HistoryRecord> records = records(query());
+        assertThat(records).hasSize(Recorder.SINGLE_CONNECTIONS + 3);
+        assertThat(records.subList(0, 3))
+                .extracting(r -> r.device().id(), r -> r.service().id(), r -> r.count(), r -> r.sent(), r -> r.duration())
+                .containsExactly(
+                        tuple("laptop", "web", 1, null, null),
+                        tuple("bob", "db", 1, null, null),
+                        tuple("bob", "web", 30, 8L, Duration.ofSeconds(3)));
+    }
+
+    @Test
+    void equalRefusalsAreCountedAndTooManyDifferentOnesAreAGapOfThatIdentity() {
+        for (int i = 0; i < Recorder.DIFFERENT + 5; i++) {
+            refuse("bob", "made-up-" + i, "reason " + i + "x".repeat(5000));
+            refuse("laptop", "db", "no");
+        }
+
+        assertThat(only(query().device(new Named("laptop", ""))).count()).isEqualTo(Recorder.DIFFERENT + 5);
+        assertThat(page(query().person(new Named("alice", ""))).gaps()).isEmpty();
+        HistoryPage bobs = page(query().device(new Named("bob", "")));
+        assertThat(bobs.records()).hasSize(Recorder.DIFFERENT).allSatisfy(record -> {
+            assertThat(record.service()).isEqualTo(Named.NONE);
+            assertThat(record.detail()).hasSizeLessThanOrEqualTo(300);
+        });
+        assertThat(bobs.gaps()).extracting(Gap::cause, Gap::lost).containsExactly(tuple(Cause.RATE_LIMIT, 5L));
+        assertThat(history.status().orElseThrow().lost()).isEqualTo(5);
+
+        pass(Duration.ofMinutes(1));
+        refuse("bob", "db", "again");
+        assertThat(only(query().since(now)).detail()).isEqualTo("again");
+    }
+
+    @Test
+    void whatOthersDoInAnIdentitysNameDoesNotUseItsAllowance() {
+        for (int i = 0; i < 2 * Recorder.DIFFERENT; i++) {
+            events.publish(login(false, "10.0.0." + i + ":1"));
+            events.publish(alert("dial refused: posture checks failed: " + i));
+        }
+        events.publish(alert("dial refused: service has no terminators"));
+        events.publish(login(true, "10.1.1.1:1"));
+        events.publish(login(true, "10.1.1.1:2"));
+        refuse("bob", "db", "no");
+
+        assertThat(records(query().kinds(Set.of(Kind.LOGIN)).results(Set.of(Result.OK))))
+                .extracting(HistoryRecord::detail, HistoryRecord::count)
+                .containsExactly(tuple("updb from 10.1.1.1", 2));
+        assertThat(records(query().kinds(Set.of(Kind.CONNECTION))))
+                .extracting(HistoryRecord::detail)
+                .containsExactly("no", "posture checks failed (reported by router r1)");
+    }
+
+    @Test
+    void whoeverFillsTheHistoryPushesOutOnlyTheirOwnRecords() throws IOException {
+        restart(SMALL);
+        open(FIRST, "laptop", "db");
+        for (int i = 0; i < 5000; i++) {
+            pass(Duration.ofSeconds(1));
+            open(UUID.randomUUID().toString(), "bob", "web");
+        }
+        page(query());
+
+        await().until(() -> history.status().orElseThrow().bytes() <= SMALL);
+        HistoryPage alices = page(query().person(new Named("alice", "")).since(START));
+        assertThat(alices.records()).extracting(HistoryRecord::connectionId).containsExactly(FIRST);
+        assertThat(alices.gaps()).extracting(Gap::cause).doesNotContain(Cause.SIZE_LIMIT);
+        HistoryPage bobs = page(query().device(new Named("bob", "")).since(START.plusSeconds(1)));
+        assertThat(bobs.records().get(0).at()).isEqualTo(now);
+        assertThat(bobs.gaps()).singleElement().satisfies(gap -> {
+            assertThat(gap.cause()).isEqualTo(Cause.SIZE_LIMIT);
+            assertThat(gap.lost()).isBetween(3000L, 4500L);
+        });
+        stop();
+        assertThat(Files.size(folder.resolve(HistoryFile.NAME))).isLessThanOrEqualTo(SMALL);
+    }
+
+    @Test
+    void oldRecordsGoWithTheirNamesAndGaps() throws Exception {
+        open("old", "laptop", "db");
+        restart(HistorySettings.DEFAULT_SIZE);
+        pass(Duration.ofDays(2));
+        open("young", "bob", "db");
+        pass(Duration.ofDays(29));
+        restart(HistorySettings.DEFAULT_SIZE);
+
+        assertThat(only(query()).service().id()).isEqualTo("db");
+        assertThat(page(query()).gaps()).hasSize(1);
+        try (Sql sql = new Sql(folder.resolve(HistoryFile.NAME), true)) {
+            assertThat(sql.rows("SELECT ref FROM names", row -> row.getString(1)))
+                    .contains("bob")
+                    .doesNotContain("alice", "laptop");
+        }
+    }
+
+    @Test
+    void aStopLosesNothingAndIsAGap() {
+        open(FIRST, "bob", "db");
+        stop();
+        pass(Duration.ofHours(1));
+        start(HistorySettings.DEFAULT_SIZE);
+
+        assertThat(ids(query())).containsExactly(FIRST);
+        assertThat(page(query()).gaps()).containsExactly(new Gap(START, now, Cause.STOPPED, Named.NONE, 0));
+        assertThat(page(query().since(now.plusSeconds(1))).gaps()).isEmpty();
+    }
+
+    @Test
+    void commitsWithoutBeingAskedSoThatACrashLeavesTheRecordsAndAGap() throws IOException {
+        page(query());
+        open(FIRST, "bob", "db");
+        Path file = folder.resolve(HistoryFile.NAME);
+        await().until(() -> !HistoryReader.answer(file, query().build(), List.of(), () -> false)
+                .records()
+                .isEmpty());
+        Path crashed = Files.createDirectory(temp.resolve("crashed"));
+        for (String name : List.of(HistoryFile.NAME, HistoryFile.NAME + "-wal")) {
+            Files.copy(folder.resolve(name), crashed.resolve(name));
+        }
+        folder = crashed;
+        pass(Duration.ofMinutes(5));
+        restart(HistorySettings.DEFAULT_SIZE);
+
+        assertThat(ids(query())).containsExactly(FIRST);
+        assertThat(page(query()).gaps()).containsExactly(new Gap(START, now, Cause.CRASHED, Named.NONE, 0));
+    }
+
+    @Test
+    void aHangingDiskDelaysNoDialAndAFloodMeanwhileCrowdsOutNobody() {
+        page(query());
+        freeSpace = new CompletableFuture<>();
+        open("first", "bob", "web");
+        await().until(() -> freeSpace.getNumberOfDependents() > 0);
+        for (int i = 0; i < Backlog.CAPACITY + 1; i++) {
+            refuse("bob", "db", "no");
+        }
+        open(FIRST, "laptop", "db");
+        freeSpace.complete(Long.MAX_VALUE);
+
+        await().untilAsserted(() -> assertThat(page(query()).gaps())
+                .extracting(Gap::cause, Gap::lost)
+                .containsExactly(tuple(Cause.OVERLOAD, Backlog.CAPACITY / 2 + 1L)));
+        assertThat(ids(query().device(new Named("laptop", "")))).containsExactly(FIRST);
+    }
+
+    @Test
+    void leavesTheLastDiskSpaceToTheRaftLogAndGoesOnLater() {
+        page(query());
+        freeSpace = CompletableFuture.completedFuture(HistoryWriter.LEAVE_FREE - 1);
+        open("lost", "bob", "db");
+        assertThat(page(query()).gaps()).extracting(Gap::cause).containsExactly(Cause.WRITE_FAILED);
+        assertThat(history.status().orElseThrow().problem().orElseThrow()).contains("free up space");
+
+        freeSpace = CompletableFuture.completedFuture(Long.MAX_VALUE);
+        open("kept", "bob", "db");
+        assertThat(ids(query())).containsExactly("kept");
+        assertThat(history.status().orElseThrow().problem()).isEmpty();
+        restart(HistorySettings.DEFAULT_SIZE);
+        assertThat(page(query()).gaps()).extracting(Gap::cause).contains(Cause.WRITE_FAILED);
+    }
+
+    @Test
+    void aDamagedFileIsSetAsideAndANewOneBeginsWithAGap() throws IOException {
+        stop();
+        Files.writeString(folder.resolve(HistoryFile.NAME), "garbage ".repeat(1000));
+        start(HistorySettings.DEFAULT_SIZE);
+        open(FIRST, "bob", "db");
+
+        assertThat(ids(query())).containsExactly(FIRST);
+        assertThat(page(query()).gaps()).extracting(Gap::cause).containsExactly(Cause.DAMAGED);
+        assertThat(folder.resolve("damaged.db")).content().startsWith("garbage");
+    }
+
+    @Test
+    void aFileThatCannotBeOpenedMakesQueriesSayWhy() throws IOException {
+        folder = Files.createFile(temp.resolve("no folder"));
+        restart(HistorySettings.DEFAULT_SIZE);
+        open(FIRST, "bob", "db");
+
+        assertThatThrownBy(() -> page(query()))
+                .hasCauseInstanceOf(History.Unavailable.class)
+                .hasMessageContaining("no folder");
+    }
+
+    @Test
+    void anAdministratorsChangeNamesTheFieldsButNoValue() {
+        Entity before = Samples.enrollment("e1", "bob", "old-secret");
+        Entity after = Samples.enrollment("e1", "bob", "new-secret");
+        events.publish(change("POST /edge/management/v1/enrollments/e1/refresh", true, before, after));
+        events.publish(change("POST /edge/management/v1/enrollments/e1/refresh", false, before, after));
+        events.publish(change("POST /edge/client/v1/enroll", true, before, after));
+
+        HistoryRecord record = only(query());
+        assertThat(record.device()).isEqualTo(new Named("root", "Root"));
+        assertThat(record.detail()).startsWith("updated enrollment 'e1': token").doesNotContain("secret");
+    }
+
+    @Test
+    void grantsAndDecisionsAreInTheHistoryOfTheirPersonAndService() {
+        AccessRequest denied = new AccessRequest(
+                new AccessRequestId("q1"),
+                Samples.META,
+                new IdentityId("laptop"),
+                ALICE.id(),
+                true,
+                GRANT.serviceId(),
+                7200,
+                "incident",
+                THEN,
+                AccessRequest.Status.DENIED,
+                new AccessRequest.Decision(null, "", new IdentityId("bob"), "bob", "not today"));
+        events.publish(new AccessRequestEvent(now, "denied", denied, "a", "laptop", "db", Proposal.Author.CONTROLLER));
+        events.publish(new GrantEvent(now, "expired", GRANT, "a", "db", Grants.EXPIRY));
+
+        assertThat(records(query().person(new Named("alice", "")).service(new Named("db", ""))))
+                .extracting(HistoryRecord::kind, HistoryRecord::result, HistoryRecord::detail)
+                .containsExactly(
+                        tuple(Kind.GRANT, Result.OK, "expired"),
+                        tuple(Kind.REQUEST, Result.REFUSED, "denied by bob (request q1, for 2h): not today"));
+    }
+
+    private void start(long maxSize) {
+        history = RecordedHistory.start(
+                new HistorySettings(Optional.of(true), folder, HistorySettings.DEFAULT_AGE, maxSize),
+                events,
+                model::view,
+                () -> now,
+                disk -> freeSpace.join());
+    }
+
+    private void restart(long maxSize) {
+        stop();
+        start(maxSize);
+    }
+
+    private void pass(Duration time) {
+        now = now.plus(time);
+    }
+
+    private void commit(Change... changes) {
+        model.propose(Samples.proposal(changes)).toCompletableFuture().join();
+    }
+
+    private void open(String id, String dialer, String service, String... tag) {
+        events.publish(circuit("created", id, dialer, service, tag));
+    }
+
+    private void close(String id, String dialer, String service, String... tag) {
+        events.publish(circuit("deleted", id, dialer, service, tag));
+    }
+
+    private CircuitEvent circuit(String what, String id, String dialer, String service, String... tag) {
+        Map<String, String> tags = new HashMap<>(Map.of("clientId", dialer, "hostId", "server"));
+        if (tag.length > 0) {
+            tags.put(tag[0], tag[1]);
+        }
+        return new CircuitEvent(
+                now,
+                what,
+                id,
+                "session",
+                "instance@" + service,
+                "t1",
+                List.of(new RouterId("r1"), new RouterId("stolen")),
+                List.of(),
+                what.equals("failed") ? "NO_PATH" : null,
+                null,
+                tags,
+                new CircuitEvent.Route("a", "b", CircuitSockets.UNKNOWN, null, Duration.ofSeconds(7)),
+                false);
+    }
+
+    private UsageEvent usage(String router, String circuit, long sent, long received) {
+        Map<String, Long> bytes = Map.of("ingress.rx", sent, "ingress.tx", received, "egress.tx", 77L);
+        return new UsageEvent(
+                now, router, 0, Duration.ofMinutes(1), List.of(new UsageEvent.Circuit(circuit, Map.of(), bytes)));
+    }
+
+    private void refuse(String identity, String service, String reason) {
+        events.publish(
+                new AccessRefused(now, AccessRefused.RequestKind.CIRCUIT, "", "", "DIAL", reason, identity, service));
+    }
+
+    private Event login(boolean success, String from) {
+        return new AuthenticationEvent(
+                now, success, AuthenticationEvent.Method.PASSWORD, new IdentityId("bob"), null, null, from, "", false);
+    }
+
+    private Event alert(String message) {
+        return new AlertEvent(
+                Instant.EPOCH, "router", "r1", "warning", message, List.of(), Map.of("identity", "bob", "service", "db"));
+    }
+
+    private Event change(String call, boolean leads, Entity before, Entity after) {
+        return new EntityChangeEvent(
+                now,
+                "updated",
+                "enrollments",
+                "e1",
+                1,
+                new Proposal.Author("identity", "root", "Root", new Proposal.Source("rest", "edge", "", "", call)),
+                before,
+                after,
+                Set.of(),
+                new EntityChangeEvent.Origin("", leads));
+    }
+
+    private static HistoryQueryBuilder query() {
+        return HistoryQueryBuilder.builder();
+    }
+
+    private HistoryPage page(HistoryQueryBuilder query) {
+        return history.query(query.build()).toCompletableFuture().join();
+    }
+
+    private List<HistoryRecord> records(HistoryQueryBuilder query) {
+        return page(query).records();
+    }
+
+    private List<String> ids(HistoryQueryBuilder query) {
+        return records(query).stream().map(HistoryRecord::connectionId).toList();
+    }
+
+    private HistoryRecord only(HistoryQueryBuilder query) {
+        List<HistoryRecord> records = records(query);
+        assertThat(records).hasSize(1);
+        return records.get(0);
+    }
+}
