@@ -20,6 +20,7 @@ import io.zitipekko.bench.data.ThroughputBench;
 import io.zitipekko.bench.fleet.FleetBench;
 import io.zitipekko.bench.footprint.CliBench;
 import io.zitipekko.bench.footprint.FootprintBench;
+import io.zitipekko.bench.history.HistoryBench;
 import io.zitipekko.bench.path.DelayBench;
 import io.zitipekko.bench.path.PathsBench;
 import io.zitipekko.bench.path.SessionsBench;
@@ -59,6 +60,7 @@ final class Benches {
             new ManyIdentitiesBench(),
             new PeopleBench(),
             new GrantsBench(),
+            new HistoryBench(),
             new DelayBench(),
             new PathsBench(),
             new SessionsBench(),

@@ -1,6 +1,5 @@
 package io.zitipekko.api.metrics;
 
-import io.zitipekko.actors.controller.history.History;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -17,6 +16,7 @@ import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
 import io.zitipekko.actors.controller.event.fabric.RouterEvent;
 import io.zitipekko.actors.controller.event.output.Webhook;
+import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.RouterStatus;
@@ -161,9 +161,14 @@ public final class ControllerMetrics implements AutoCloseable {
 
     private void history() {
         Supplier<History.Status> status = () -> controller.history().status().orElseThrow();
-        meters.gauge("ziti.history.bytes", "Size of the history's file", () -> status.get().bytes())
-                .gauge("ziti.history.writable", "1 if the history is being recorded", () -> status.get().problem().isEmpty() ? 1 : 0);
-        FunctionCounter.builder("ziti.history.lost", controller, unused -> status.get().lost())
+        meters.gauge("ziti.history.bytes", "Size of the history's file", () -> status.get()
+                        .bytes())
+                .gauge(
+                        "ziti.history.writable",
+                        "1 if the history is being recorded",
+                        () -> status.get().problem().isEmpty() ? 1 : 0);
+        FunctionCounter.builder(
+                        "ziti.history.lost", controller, unused -> status.get().lost())
                 .description("Events that the history has not recorded")
                 .register(meters.registry());
     }

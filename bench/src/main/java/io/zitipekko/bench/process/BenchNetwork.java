@@ -61,6 +61,15 @@ public final class BenchNetwork extends Nodes {
         return new BenchNetwork(launcher, prepared(folder, portBase, LOCALHOST));
     }
 
+    public static BenchNetwork startWithoutHistory(Launcher launcher, Path folder) throws IOException {
+        NetworkHome home = prepared(folder, 0, LOCALHOST);
+        Path file = home.controllerFile();
+        Files.writeString(
+                file,
+                replaced(file, Files.readString(file), "history:\n  enabled: true", "history:\n  enabled: false"));
+        return new BenchNetwork(launcher, home);
+    }
+
     /**
      * Creates a network whose router-b and host are at the far end of a path.
      *

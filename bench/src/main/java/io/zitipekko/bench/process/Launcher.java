@@ -44,6 +44,13 @@ public record Launcher(
         return new Launcher(script, logs, javaOptions, wrappers, all);
     }
 
+    /** A copy that adds a Java option for one role. */
+    public Launcher withOption(String role, String option) {
+        Map<String, String> all = new HashMap<>(javaOptions);
+        all.merge(role, option, (given, added) -> given + " " + added);
+        return new Launcher(script, logs, all, wrappers, environment);
+    }
+
     /** A copy that starts these roles with other first words. */
     public Launcher within(List<String> wrapper, String... roles) {
         Map<String, List<String>> all = new HashMap<>(wrappers);

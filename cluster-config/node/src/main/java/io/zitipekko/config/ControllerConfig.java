@@ -1,9 +1,9 @@
 package io.zitipekko.config;
 
-import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.raft.RaftSettings.Timing;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
+import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.ListeningInterface;
 import io.zitipekko.transport.address.TransportAddress;

@@ -1,6 +1,5 @@
 package io.zitipekko.config;
 
-import io.zitipekko.config.section.HistorySection;
 import io.zitipekko.actors.controller.event.output.EventOutputSettings;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
@@ -12,6 +11,7 @@ import io.zitipekko.config.section.ClusterSection;
 import io.zitipekko.config.section.EventsSection;
 import io.zitipekko.config.section.FixedLimits;
 import io.zitipekko.config.section.FleetSection;
+import io.zitipekko.config.section.HistorySection;
 import io.zitipekko.config.section.IdentitySection;
 import io.zitipekko.config.section.KeyFetchSection;
 import io.zitipekko.config.section.MaxStaleness;

@@ -1,6 +1,5 @@
 package io.zitipekko.command.run;
 
-import java.util.function.UnaryOperator;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
 import io.zitipekko.command.Passwords;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +67,8 @@ public final class ControllerCommand {
         @Override
         public Integer call() {
             accepted.apply(LOG::warn);
-            return new ControllerRun(file, UnaryOperator.identity(), () -> CompletableFuture.completedFuture(null)).run(this::ready);
+            return new ControllerRun(file, UnaryOperator.identity(), () -> CompletableFuture.completedFuture(null))
+                    .run(this::ready);
         }
 
         private void ready(ControllerConfig config, ControllerNode node) {

@@ -22,11 +22,11 @@ public final class HistorySection {
         return new HistorySettings(
                 section.flatMap(history -> history.bool("enabled")),
                 dataDir.resolve(HistorySettings.FOLDER),
-                section.flatMap(history ->
-                                history.parsed("maxAge", "a duration from 1h to 3650d, such as 90d", HistorySection::age))
+                section.flatMap(history -> history.parsed(
+                                "maxAge", "a duration from 1h to 3650d, such as 90d", HistorySection::age))
                         .orElse(HistorySettings.DEFAULT_AGE),
-                section.flatMap(history ->
-                                history.parsed("maxSize", "at least 16MiB, such as 500MiB or 4GiB", HistorySection::size))
+                section.flatMap(history -> history.parsed(
+                                "maxSize", "at least 16MiB, such as 500MiB or 4GiB", HistorySection::size))
                         .orElse(HistorySettings.DEFAULT_SIZE));
     }
 
@@ -40,7 +40,8 @@ public final class HistorySection {
 
     private static long size(String text) {
         Matcher size = SIZE.matcher(text);
-        long bytes = size.matches() ? Long.parseLong(size.group(1)) << (size.group(2).equals("M") ? 20 : 30) : 0;
+        long bytes =
+                size.matches() ? Long.parseLong(size.group(1)) << (size.group(2).equals("M") ? 20 : 30) : 0;
         if (bytes < SMALLEST) {
             throw new IllegalArgumentException("out of range");
         }

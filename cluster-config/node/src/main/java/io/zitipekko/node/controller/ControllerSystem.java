@@ -1,6 +1,5 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.actors.controller.settings.HistorySettings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
@@ -14,6 +13,7 @@ import io.zitipekko.actors.controller.raft.ReplicatedModel;
 import io.zitipekko.actors.controller.raft.artery.ArteryTls;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.actors.controller.raft.member.RemovalQuestion;
+import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.token.SigningKey;
 import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.api.http.server.ApiServer;

@@ -1,9 +1,9 @@
 package io.zitipekko.node.controller;
 
-import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.controller.raft.folder.LogTail;
 import io.zitipekko.actors.controller.raft.folder.NetworkMarker;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
+import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.node.NodeException;
 import java.io.Closeable;
 import java.io.IOException;

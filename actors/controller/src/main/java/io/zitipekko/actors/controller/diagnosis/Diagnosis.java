@@ -1,6 +1,5 @@
 package io.zitipekko.actors.controller.diagnosis;
 
-import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
@@ -13,6 +12,7 @@ import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitAdmission;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.TerminatorSelection;
 import io.zitipekko.actors.controller.fabric.path.Path;
+import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.identity.IdentityStatus;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.session.TrialTokens;

@@ -1,10 +1,10 @@
 package io.zitipekko.actors.controller.diagnosis;
 
-import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.cluster.ClusterMember;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.event.output.Webhook;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
+import io.zitipekko.actors.controller.history.History;
 import io.zitipekko.actors.controller.status.LinkStatus;
 import io.zitipekko.actors.controller.status.TerminatorStatus;
 import io.zitipekko.actors.model.ModelView;
@@ -66,7 +66,8 @@ public record Health(Section controllers, Section routers, Section services, Sec
     }
 
     static Section controllers(ControllerCluster cluster, QuorumLease lease, History history, int limit) {
-        return Section.of(cluster.members(), ClusterMember::id, member -> problem(cluster, lease, history, member), limit);
+        return Section.of(
+                cluster.members(), ClusterMember::id, member -> problem(cluster, lease, history, member), limit);
     }
 
     private static String problem(ControllerCluster cluster, QuorumLease lease, History history, ClusterMember member) {

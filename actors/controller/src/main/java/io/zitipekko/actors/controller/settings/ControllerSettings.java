@@ -92,7 +92,7 @@ public record ControllerSettings(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
- HistorySettings.OFF);
+                HistorySettings.OFF);
     }
 
     /** The retired keys and routers, which limit every check of a certificate at this controller. */

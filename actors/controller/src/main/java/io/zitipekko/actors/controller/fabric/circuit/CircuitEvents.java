@@ -1,6 +1,5 @@
 package io.zitipekko.actors.controller.fabric.circuit;
 
-import java.util.LinkedHashMap;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitDial;
 import io.zitipekko.actors.controller.fabric.circuit.dial.CircuitFailure;
@@ -11,6 +10,7 @@ import io.zitipekko.transport.control.PeerData;
 import io.zitipekko.transport.xgress.CircuitId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

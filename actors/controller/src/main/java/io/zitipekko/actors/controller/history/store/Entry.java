@@ -1,10 +1,10 @@
 package io.zitipekko.actors.controller.history.store;
 
-import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.AlertEvent;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
 import io.zitipekko.actors.controller.event.access.GrantEvent;

@@ -113,7 +113,8 @@ final class HistoryWriter {
             to.file().started(started);
         }
         long limited = hasRoom ? to.recorder().write(batch.entries()) : 0;
-        for (Gap gap : Stream.concat(unwritten().stream(), batch.dropped().stream()).toList()) {
+        for (Gap gap :
+                Stream.concat(unwritten().stream(), batch.dropped().stream()).toList()) {
             to.file().add(gap, Named.NONE);
         }
         boolean more = also == Also.REMOVE_OLD && to.retention().removeOld(now);
@@ -177,7 +178,10 @@ final class HistoryWriter {
                 Files.move(part, Path.of(aside + suffix));
             }
         }
-        LOG.warn("the history is damaged, so a new one begins. The old file is now '{}': {}", aside, damage.getMessage());
+        LOG.warn(
+                "the history is damaged, so a new one begins. The old file is now '{}': {}",
+                aside,
+                damage.getMessage());
         loseAll();
     }
 

@@ -1,8 +1,5 @@
 package io.zitipekko.actors.controller.history.store;
 
-import io.zitipekko.transport.retry.LogOnce;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.zitipekko.actors.controller.event.AlertEvent;
 import io.zitipekko.actors.controller.event.fabric.CircuitEvent;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
@@ -13,6 +10,7 @@ import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
 import io.zitipekko.actors.controller.history.HistoryRecordBuilder;
 import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.controller.status.CircuitStatus;
+import io.zitipekko.transport.retry.LogOnce;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +21,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes entries to the file. Within a minute, equal refusals and logins share one record, which counts them. So do an
@@ -64,6 +64,7 @@ final class Recorder {
         final String dialer;
         final String service;
         int repeats;
+
         @Nullable
         Instant end;
 
@@ -92,7 +93,10 @@ final class Recorder {
                 limited++;
                 file.add(new Gap(entry.at(), entry.at(), Cause.WRITE_FAILED, Named.NONE, 1), Named.NONE);
                 if (faults.isDue()) {
-                    LOG.warn("the history cannot record an event of type {}", entry.event().namespace(), e);
+                    LOG.warn(
+                            "the history cannot record an event of type {}",
+                            entry.event().namespace(),
+                            e);
                 }
             }
         }

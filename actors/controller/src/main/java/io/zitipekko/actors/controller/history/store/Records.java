@@ -1,14 +1,10 @@
 package io.zitipekko.actors.controller.history.store;
 
-import java.time.Duration;
-import io.zitipekko.transport.text.DayDuration;
-import io.zitipekko.actors.model.id.PersonId;
-import io.zitipekko.actors.model.entity.AccessRequest;
-import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.AlertEvent;
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.controller.event.access.AccessRefused;
+import io.zitipekko.actors.controller.event.access.AccessRequestEvent;
 import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.controller.event.access.DeviceEvent;
 import io.zitipekko.actors.controller.event.access.GrantEvent;
@@ -22,6 +18,7 @@ import io.zitipekko.actors.controller.history.Named;
 import io.zitipekko.actors.controller.status.CircuitStatus;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Identity;
@@ -31,6 +28,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
@@ -40,6 +38,8 @@ import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.text.DayDuration;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
@@ -83,14 +83,19 @@ final class Records {
         }
         if (event instanceof AuthenticationEvent login) {
             IdentityId identity = login.identityId();
-            return begin(Kind.LOGIN, login.success() ? Result.OK : Result.REFUSED, identity == null ? "" : identity.value())
-                    .detail(login.method().wireName() + from(login.remoteAddress())
+            return begin(
+                            Kind.LOGIN,
+                            login.success() ? Result.OK : Result.REFUSED,
+                            identity == null ? "" : identity.value())
+                    .detail(login.method().wireName()
+                            + from(login.remoteAddress())
                             + (login.success() ? "" : ": " + login.reason()));
         }
         if (event instanceof DeviceEvent device) {
             return begin(Kind.LOGIN, Result.OK, "")
                     .person(named(device.person()))
-                    .device(new Named(device.device().id().value(), device.device().name()))
+                    .device(new Named(
+                            device.device().id().value(), device.device().name()))
                     .detail("new device" + from(device.remoteAddress()));
         }
         if (event instanceof GrantEvent grant) {

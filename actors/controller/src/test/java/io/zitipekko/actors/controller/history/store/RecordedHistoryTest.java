@@ -226,7 +226,8 @@ class RecordedHistoryTest {
         List<HistoryRecord> records = records(query());
         assertThat(records).hasSize(Recorder.SINGLE_CONNECTIONS + 3);
         assertThat(records.subList(0, 3))
-                .extracting(r -> r.device().id(), r -> r.service().id(), r -> r.count(), r -> r.sent(), r -> r.duration())
+                .extracting(
+                        r -> r.device().id(), r -> r.service().id(), r -> r.count(), r -> r.sent(), r -> r.duration())
                 .containsExactly(
                         tuple("laptop", "web", 1, null, null),
                         tuple("bob", "db", 1, null, null),
@@ -511,7 +512,13 @@ class RecordedHistoryTest {
 
     private Event alert(String message) {
         return new AlertEvent(
-                Instant.EPOCH, "router", "r1", "warning", message, List.of(), Map.of("identity", "bob", "service", "db"));
+                Instant.EPOCH,
+                "router",
+                "r1",
+                "warning",
+                message,
+                List.of(),
+                Map.of("identity", "bob", "service", "db"));
     }
 
     private Event change(String call, boolean leads, Entity before, Entity after) {

@@ -1,7 +1,7 @@
 package io.zitipekko.actors.controller.fabric.control.request;
 
-import io.zitipekko.actors.controller.event.fabric.UsageCopy;
 import io.zitipekko.actors.controller.event.fabric.MetricsEvent;
+import io.zitipekko.actors.controller.event.fabric.UsageCopy;
 import io.zitipekko.actors.controller.event.fabric.UsageEvent;
 import io.zitipekko.actors.controller.fabric.control.ControlContext;
 import io.zitipekko.actors.controller.status.LinkId;

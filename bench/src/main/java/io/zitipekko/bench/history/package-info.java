@@ -1,0 +1,5 @@
+/** The cost of the history: CPU time, disk and queries. */
+@NullMarked
+package io.zitipekko.bench.history;
+
+import org.jspecify.annotations.NullMarked;
