@@ -90,6 +90,13 @@ groups:
         annotations:
           summary: "router {{ $labels.source_id }} is dropping {{ $value | humanize }} payloads per second"
           description: "Their senders retransmit them. A link or a host is too slow."
+      - alert: ZitiHistoryNotRecorded
+        expr: ziti_history_writable == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "controller {{ $labels.source_id }} records no history"
+          description: "Its log and 'ziti-pekko status' say why."
       - alert: ZitiMemoryFull
         expr: >-
           sum by (source_id) (jvm_memory_used_bytes{area="heap"})

@@ -18,6 +18,7 @@ import io.zitipekko.transport.control.proto.FaultSubject;
 import io.zitipekko.transport.control.proto.RouterLinks;
 import io.zitipekko.transport.control.proto.metrics.Histogram;
 import io.zitipekko.transport.control.proto.metrics.MetricsMessage;
+import io.zitipekko.transport.control.proto.metrics.UsageCounter;
 import io.zitipekko.transport.metrics.Metric;
 import java.time.Duration;
 import java.util.List;
@@ -223,6 +224,23 @@ class LinksTest {
         } finally {
             kit.shutdownTestKit();
         }
+    }
+
+    @Test
+    void usageThatAnotherControllerWritesIsPublishedOnlyAsACopy() {
+        Queue<String> events = new ConcurrentLinkedQueue<>();
+        network.events.subscribe(event -> events.add(event.namespace()));
+
+        listener.tell(
+                ControlContentType.METRICS,
+                MetricsMessage.newBuilder()
+                        .setSourceId("r2")
+                        .setDoNotPropagate(true)
+                        .addUsageCounters(UsageCounter.getDefaultInstance())
+                        .build());
+
+        await().until(() -> events.contains("usageCopy"));
+        assertThat(events).doesNotContain("usage");
     }
 
     /** OpenZiti's routers do not report the loss of such a link. */

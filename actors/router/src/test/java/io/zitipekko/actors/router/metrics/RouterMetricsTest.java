@@ -3,14 +3,18 @@ package io.zitipekko.actors.router.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.router.ControllerId;
+import io.zitipekko.actors.router.ControllerPreference;
+import io.zitipekko.actors.router.SilentControllers;
 import io.zitipekko.actors.router.forwarder.Faults;
 import io.zitipekko.actors.router.forwarder.Forward;
 import io.zitipekko.actors.router.forwarder.Forwarder;
 import io.zitipekko.actors.router.forwarder.LocalEnd;
 import io.zitipekko.actors.router.forwarder.TrafficReader;
 import io.zitipekko.actors.router.link.LinkTable;
+import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;
 import io.zitipekko.transport.control.proto.metrics.Histogram;
@@ -24,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +84,32 @@ final class RouterMetricsTest {
         assertThat(rate(report, "egress.rx.bytesrate")).isCloseTo(50, within(0.01));
         assertThat(rate(report, "fabric.rx.bytesrate")).isZero();
         assertThat(report.getIntValuesOrThrow("edge.connections")).isEqualTo(3);
+    }
+
+    @Test
+    void everyControllerGetsTheUsageButOnlyOneMayWriteEvents() throws InvalidProtocolBufferException {
+        List<Message> sent = new ArrayList<>();
+        MetricsReports reports = new MetricsReports(metrics, new SilentControllers() {
+            @Override
+            public Set<ControllerId> connected() {
+                return Set.of(new ControllerId("c1"), new ControllerId("c2"));
+            }
+
+            @Override
+            public boolean send(ControllerPreference preference, Lane lane, Message message) {
+                return sent.add(message);
+            }
+        });
+        send(CLIENT, 1000);
+        pass(Duration.ofMinutes(2));
+
+        reports.report();
+
+        MetricsMessage first = MetricsMessage.parseFrom(sent.get(0).bodyBytes());
+        MetricsMessage second = MetricsMessage.parseFrom(sent.get(1).bodyBytes());
+        assertThat(second.getUsageCountersList()).isNotEmpty().isEqualTo(first.getUsageCountersList());
+        assertThat(List.of(first.getDoNotPropagate(), second.getDoNotPropagate()))
+                .containsExactly(false, true);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.history.store;
 
 import io.zitipekko.actors.controller.event.EntityChangeEvent;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Revocation;
@@ -21,7 +22,7 @@ final class Changes {
 
     private Changes() {}
 
-    /** Leaves out logouts, and grants with their policies, which have records of their own. */
+    /** Leaves out logouts, requests, and grants with their policies, which have records of their own. */
     static boolean isAdministrative(EntityChangeEvent change) {
         Proposal.Source source = change.author().source();
         if (source == null || !change.origin().leads() || change.entityId().isEmpty()) {
@@ -29,8 +30,11 @@ final class Changes {
         }
         Entity entity = entity(change);
         return !(entity instanceof Grant
+                        || entity instanceof AccessRequest
                         || entity instanceof Revocation
-                        || (entity instanceof ServicePolicy && entity.meta().system()))
+                        || (entity instanceof ServicePolicy policy
+                                && policy.meta().system()
+                                && policy.name().equals("grant-" + policy.id())))
                 && (change.author().type().equals("scim")
                         || ADMINISTRATIVE.matcher(source.method()).lookingAt());
     }

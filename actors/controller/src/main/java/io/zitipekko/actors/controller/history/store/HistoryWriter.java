@@ -34,8 +34,6 @@ final class HistoryWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
     private static final int CACHE_MIB = 4;
-    private static final String NO_LIBRARY = "SQLite's native library cannot be loaded: let -Djava.io.tmpdir name a"
-            + " writable directory that is not mounted noexec";
 
     private final HistorySettings settings;
     private final InstantSource clock;
@@ -82,7 +80,7 @@ final class HistoryWriter {
             return commitReplacingDamage(batch, also);
         } catch (SQLException | IOException | RuntimeException | LinkageError e) {
             close();
-            fail(batch, Sql.lacksLibrary(e) ? NO_LIBRARY : Explanation.of(e));
+            fail(batch, Explanation.of(e));
             return false;
         }
     }

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.NativeLibraryNotFoundException;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
@@ -32,6 +31,7 @@ final class Sql implements AutoCloseable {
     }
 
     Sql(Path file, boolean readOnly) throws SQLException, IOException {
+        SqliteLibrary.require();
         if (readOnly && !Files.exists(file)) {
             throw new IOException("'" + file + "' does not exist");
         }
@@ -48,10 +48,6 @@ final class Sql implements AutoCloseable {
         return failure instanceof SQLException sql
                 && (sql.getErrorCode() == SQLiteErrorCode.SQLITE_CORRUPT.code
                         || sql.getErrorCode() == SQLiteErrorCode.SQLITE_NOTADB.code);
-    }
-
-    static boolean lacksLibrary(Throwable failure) {
-        return failure instanceof UnsatisfiedLinkError || failure.getCause() instanceof NativeLibraryNotFoundException;
     }
 
     static boolean isInterrupt(Exception failure) {
