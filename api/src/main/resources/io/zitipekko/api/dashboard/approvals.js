@@ -62,10 +62,10 @@ const note = (text) => el('p', { class: 'muted' }, text);
 function list() {
   /** @type {Column[]} */
   const columns = [
+    ['Request', (row) => el('a', { href: `#${row.id}` }, 'Review')],
     ['Who', (row) => named(row.who.name)],
     ['Service', (row) => named(row.service)],
     ...WISH,
-    ['Decision', (row) => el('a', { href: `#${row.id}` }, 'Review'), 'end'],
   ];
   return [table({ title: 'Waiting for you', source: 'requests', load, hint: 'Search', empty: 'No request waits for your decision.', columns })];
 }
@@ -100,7 +100,7 @@ function one(id) {
   const approve = button('Approve', () => void decide('approve'));
   const deny = button('Deny', () => void decide('deny'));
   approve.classList.add('primary');
-  const form = el('div', { class: 'card bar question', hidden: '' }, el('label', {}, 'Comment (optional)', comment), approve, deny);
+  const form = el('div', { class: 'card bar question', hidden: '' }, el('label', {}, 'Comment (optional)', comment), el('span', { class: 'some' }, approve, deny));
 
   /** @param {'approve' | 'deny'} decision */
   async function decide(decision) {
