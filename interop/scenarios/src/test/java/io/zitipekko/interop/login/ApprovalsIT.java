@@ -286,6 +286,9 @@ final class ApprovalsIT {
         browser.sees("Your session has ended");
         pressLogIn();
         browser.sees("'nick' is revoked");
+
+        assertThat(network.management().get("history?person=nick").toString())
+                .contains("\"ext-jwt from 127.0.0.1\"", "ext-jwt from 127.0.0.1: 'nick' is revoked");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Mfas;
 import io.zitipekko.transport.logging.LogLine;
@@ -46,6 +47,25 @@ public final class LoginReports {
 
     public void failed(LoginCheck.Failed failed, Method method, String remoteAddress) {
         refused(failed.identityId(), failed.authenticatorId(), method, remoteAddress, failed.reason());
+    }
+
+    /**
+     * An approver's login in a browser. It needs no log line, because the page tells the reason.
+     *
+     * @param reason reason of the refusal; empty on success
+     */
+    public void approver(@Nullable PersonId person, String remoteAddress, String reason) {
+        events.publish(new AuthenticationEvent(
+                clock.instant(),
+                reason.isEmpty(),
+                Method.EXTERNAL_TOKEN,
+                null,
+                null,
+                null,
+                remoteAddress,
+                reason,
+                false,
+                person));
     }
 
     /** Tells that the second factor of a log-in was refused. */
@@ -97,6 +117,7 @@ public final class LoginReports {
                 identity(identityId).map(Identity::authPolicyId).orElse(null),
                 remoteAddress,
                 reason,
-                improperChain));
+                improperChain,
+                null));
     }
 }

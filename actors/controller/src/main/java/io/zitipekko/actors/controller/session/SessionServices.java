@@ -261,7 +261,7 @@ public record SessionServices(
                 .oneTimePasswords(new TotpEnrollments(model, identities, settings.totpIssuer(), ids, clock))
                 .totpTokens(new TotpTokens(signed, settings.edgeApiAddress(), clock))
                 .externalTokens(externalTokens)
-                .approvers(new ApproverSessions(model, externalTokens, signed, clock))
+                .approvers(new ApproverSessions(model, externalTokens, signed, loginReports, clock))
                 .tokenEnrollments(
                         new TokenEnrollments(model, externalTokens, settings.authority(), signing, ids, clock))
                 .build();

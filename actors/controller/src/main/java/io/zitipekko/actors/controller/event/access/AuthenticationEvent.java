@@ -4,6 +4,7 @@ import io.zitipekko.actors.controller.event.Event;
 import io.zitipekko.actors.model.id.AuthPolicyId;
 import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param remoteAddress address of the client
  * @param reason reason of the refusal; empty on success
  * @param improperChain whether the client sent too few intermediate certificates
+ * @param personId only for an approver in a browser, who logs in without an identity
  */
 public record AuthenticationEvent(
         Instant at,
@@ -25,7 +27,8 @@ public record AuthenticationEvent(
         @Nullable AuthPolicyId authPolicyId,
         String remoteAddress,
         String reason,
-        boolean improperChain)
+        boolean improperChain,
+        @Nullable PersonId personId)
         implements Event {
     /** The kinds of credentials. */
     public enum Method {

@@ -153,6 +153,9 @@ record EventJson(String nodeId) {
                     .put("success", login.success())
                     .put("reason", login.reason())
                     .put("improper_client_cert_chain", login.improperChain());
+            if (login.personId() != null) {
+                json.put("person_id", login.personId().value());
+            }
         } else if (event instanceof ApiSessionEvent session) {
             json.put("id", session.session().id().value())
                     .put("type", "legacy")

@@ -50,7 +50,8 @@ record Entry(Instant at, String account, Event event, ModelView view) {
             };
         }
         if (event instanceof AuthenticationEvent login) {
-            return (login.success() ? "logins of " : "refused logins of ") + login.identityId();
+            return (login.success() ? "logins of " : "refused logins of ")
+                    + (login.personId() == null ? login.identityId() : login.personId());
         }
         if (event instanceof DeviceEvent device) {
             return device.eventType().equals("created")

@@ -36,6 +36,7 @@ import io.zitipekko.actors.model.type.Devices;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.People;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.transport.text.DayDuration;
@@ -83,13 +84,17 @@ final class Records {
         }
         if (event instanceof AuthenticationEvent login) {
             IdentityId identity = login.identityId();
-            return begin(
+            HistoryRecordBuilder record = begin(
                             Kind.LOGIN,
                             login.success() ? Result.OK : Result.REFUSED,
                             identity == null ? "" : identity.value())
                     .detail(login.method().wireName()
                             + from(login.remoteAddress())
                             + (login.success() ? "" : ": " + login.reason()));
+            return Optional.ofNullable(login.personId())
+                    .flatMap(id -> view.get(People.TYPE, id))
+                    .map(person -> record.person(named(person)))
+                    .orElse(record);
         }
         if (event instanceof DeviceEvent device) {
             return begin(Kind.LOGIN, Result.OK, "")

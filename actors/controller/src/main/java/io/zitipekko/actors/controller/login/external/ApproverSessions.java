@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.login.external;
 
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
@@ -12,6 +13,8 @@ import io.zitipekko.actors.model.type.People;
 import io.zitipekko.actors.model.type.SsoProviders;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.SignedTokens;
+import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Date;
@@ -34,13 +37,16 @@ public final class ApproverSessions {
     private final ExternalTokens external;
     private final SsoLogins logins;
     private final SignedTokens tokens;
+    private final LoginReports reports;
     private final InstantSource clock;
 
-    public ApproverSessions(Model model, ExternalTokens external, SignedTokens tokens, InstantSource clock) {
+    public ApproverSessions(
+            Model model, ExternalTokens external, SignedTokens tokens, LoginReports reports, InstantSource clock) {
         this.model = model;
         this.external = external;
         this.logins = new SsoLogins(model, clock);
         this.tokens = tokens;
+        this.reports = reports;
         this.clock = clock;
     }
 
@@ -58,6 +64,12 @@ public final class ApproverSessions {
                         known(view, provider, subject);
                         return List.of();
                     })
+                    .whenComplete((stored, failure) -> reports.approver(
+                            People.bySubject(model.view(), provider.id().value(), subject)
+                                    .map(Person::id)
+                                    .orElse(null),
+                            source.remoteAddress(),
+                            failure == null ? "" : Explanation.of(Cause.of(failure))))
                     .thenApply(stored -> tokens.sign(new JWTClaimsSet.Builder()
                             .subject(known(model.view(), provider, subject).id().value())
                             .expirationTime(Date.from(clock.instant().plus(LIFETIME)))

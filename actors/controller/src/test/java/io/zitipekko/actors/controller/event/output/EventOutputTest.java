@@ -262,7 +262,7 @@ class EventOutputTest {
                         EventSubscription.DEFAULT_INTERVAL),
                 all("accessRefused"))) {
             bus.publish(new AuthenticationEvent(
-                    NOW, true, AuthenticationEvent.Method.PASSWORD, null, null, null, "127.0.0.1", "", false));
+                    NOW, true, AuthenticationEvent.Method.PASSWORD, null, null, null, "127.0.0.1", "", false, null));
             bus.publish(new AuthenticationEvent(
                     NOW,
                     false,
@@ -272,7 +272,8 @@ class EventOutputTest {
                     null,
                     "127.0.0.1",
                     "disabled",
-                    false));
+                    false,
+                    null));
             bus.publish(new AccessRefused(
                     NOW,
                     AccessRefused.RequestKind.CONTROL,

@@ -507,7 +507,16 @@ class RecordedHistoryTest {
 
     private Event login(boolean success, String from) {
         return new AuthenticationEvent(
-                now, success, AuthenticationEvent.Method.PASSWORD, new IdentityId("bob"), null, null, from, "", false);
+                now,
+                success,
+                AuthenticationEvent.Method.PASSWORD,
+                new IdentityId("bob"),
+                null,
+                null,
+                from,
+                "",
+                false,
+                null);
     }
 
     private Event alert(String message) {
