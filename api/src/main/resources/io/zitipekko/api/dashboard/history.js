@@ -33,7 +33,7 @@ function duration(millis) {
 function event(row) {
   const text = row.result !== 'ok' ? `${label(row.kind)} ${row.result}` : label(row.kind);
   const tone = row.result === 'ok' ? 'good' : row.result === 'refused' ? 'bad' : 'warn';
-  return lines(state(tone, text), row.count > 1 ? `${count(row.count)} times` : '', row.verified ? 'Verified ends' : '');
+  return lines(el('span', { class: 'words' }, state(tone, text)), row.count > 1 ? `${count(row.count)} times` : '', row.verified ? 'Verified ends' : '');
 }
 
 /** @type {(row: Row) => Child} */

@@ -148,6 +148,10 @@ final class KilledLeaderIT {
                 });
     }
 
+    private static JsonNode history(ManagementClient controller) {
+        return controller.get("history?kind=change&limit=500");
+    }
+
     private static List<String> services(ManagementClient controller) {
         JsonNode data = controller.list("services", "limit 500").path("data");
         return StreamSupport.stream(data.spliterator(), false)
@@ -169,6 +173,10 @@ final class KilledLeaderIT {
         change(others);
         appliesEnrollsAndExplains(home.apiAddress((killed + 1) % CONTROLLERS), loggedIn((killed + 1) % CONTROLLERS));
 
+        // The leader records all changes, so a follower gets these from it.
+        assertThat(history(others.get(0)).findValuesAsText("name")).containsAll(acknowledged);
+        List<String> ofFirstLeader = List.copyOf(acknowledged);
+
         CompletableFuture<Void> kill =
                 CompletableFuture.runAsync(() -> network.processes().kill(leader));
         change(others);
@@ -189,6 +197,18 @@ final class KilledLeaderIT {
                                 .bytes()
                         == EXCHANGED);
 
+        JsonNode history = history(others.get(0));
+        assertThat(history.path("controllers"))
+                .hasSize(CONTROLLERS)
+                .filteredOn(controller -> !controller.path("problem").asText().isEmpty())
+                .extracting(controller -> controller.path("id").asText())
+                .containsExactly(leader);
+        assertThat(history.findValuesAsText("name"))
+                .contains(acknowledged.get(acknowledged.size() - 1))
+                .doesNotContain(ofFirstLeader.get(0));
+        assertThat(others.get(1).get("history?kind=connection&result=ok").findValuesAsText("name"))
+                .contains("client", SERVICE);
+
         network.startController(killed);
 
         await("the killed controller has what it missed")
@@ -201,6 +221,13 @@ final class KilledLeaderIT {
                 .hasSize(CONTROLLERS)
                 .allMatch(member -> member.path("connected").asBoolean()
                         && member.path("address").asText().startsWith("tls:localhost:")));
+        await("the history has its records again, and a gap for its crash")
+                .atMost(PATIENCE)
+                .untilAsserted(() -> {
+                    JsonNode whole = history(others.get(0));
+                    assertThat(whole.findValuesAsText("name")).containsAll(ofFirstLeader);
+                    assertThat(whole.findValuesAsText("cause")).contains("crashed");
+                });
         await("the restarted controller leads again")
                 .atMost(PATIENCE)
                 .ignoreExceptions()

@@ -19,8 +19,11 @@ import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.auth.ApiSession;
 import io.zitipekko.sdk.auth.ServiceDetail;
+import io.zitipekko.sdk.http.HttpsCalls;
+import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.sdk.session.ControllerClient;
 import io.zitipekko.transport.address.FreePorts;
+import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.tls.SslContexts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,6 +31,7 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,6 +40,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.AfterAll;
@@ -210,6 +215,91 @@ class ServerIT {
         assertThat(refusal("revoke", "pia")).contains("is an identity and a person");
         assertThat(run("delete", "person", "pia")).contains("deleted pia");
         assertThat(list("identities", "name contains \"pia-\"")).isEmpty();
+    }
+
+    @Test
+    void theHistoryTellsWhoReachedWhatAndEachPersonOnlyTheirOwn() throws Exception {
+        String hostToken = invite("books1");
+        int port = FreePorts.neighbors(1);
+        String laptop =
+                up("hana1", invite("laptop --person hana --group audit")).toString();
+        String phone = up("hana2", invite("phone --person hana")).toString();
+        Path ivan = up("ivan", invite("--person ivan"));
+        run("expose", "books", "--on", "books1", "--to", Integer.toString(port), "--allow", "group:audit");
+        ServerSocket listening = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+        Thread host = inBackground("host", "-i", up("books1", hostToken).toString(), "books", "127.0.0.1:" + port);
+        try (listening) {
+            await().atMost(PATIENCE)
+                    .until(() -> !list("terminators", "service.name=\"books\"").isEmpty());
+            run("ping", "books", "-i", laptop);
+            assertThat(askForSession(ivan, SavedLogin.load().client().resolve("services", "books")))
+                    .isNotEqualTo(201);
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(history("--service books --since 7d"))
+                    .containsPattern("connection +refused +ivan +ivan-\\w+ +books ")
+                    .containsPattern("connection +ok +hana +hana-laptop-\\w+ +books +\\d+m?s .*"
+                            + "policy books.dial, host books1, verified"));
+        } finally {
+            end(host);
+        }
+        run("update", "service", "books", "--name", "ledger");
+
+        assertThat(history("--service ledger --kind connection --result ok --csv"))
+                .hasLineCount(2)
+                .contains(",books,books1,books.dial,");
+        assertThat(history("--service ledger --kind change"))
+                .containsPattern("ctrl1-admin +ledger +updated service 'ledger': name");
+        assertThat(history("--service ledger --until 1h")).isEqualTo("No records match.\n");
+        assertThat(history("--person HANA --kind login"))
+                .contains("hana-laptop-")
+                .doesNotContain("ivan");
+        assertThat(history("--limit 3 --csv")).hasLineCount(4);
+        assertThat(JsonText.orMissing(history("--device books1 -j")).findValuesAsText("kind"))
+                .contains("login");
+        assertThat(refusal("history", "--result", "good")).contains("ok, refused, failed");
+        assertThat(refusal("history", "--person", "")).contains("person", "expected one value");
+
+        assertThat(history("-i " + phone))
+                .containsPattern("connection +ok +hana +hana-laptop-\\w+ +books ")
+                .doesNotContain("ivan", "books1", "books.dial");
+        assertThat(history("--kind connection -i " + ivan))
+                .containsPattern("(?m)refused +ivan +ivan-\\w+ +books$")
+                .doesNotContain("hana");
+        assertThat(refusal("history", "--person", "hana", "-i", ivan.toString()))
+                .contains("only your own");
+
+        run("delete", "service", "ledger");
+        run("delete", "person", "hana");
+        assertThat(history("--service books --person hana --kind connection")).contains("hana-laptop-");
+        assertThat(history("-i " + up("hana3", invite("--person hana")))).doesNotContain("hana-laptop-");
+    }
+
+    private static String history(String options) {
+        return run(("history " + options).split(" "));
+    }
+
+    /** An SDK does not ask for a service that it does not see. Returns the status. */
+    private static int askForSession(Path identity, String serviceId) throws IOException {
+        ZitiIdentityFile file = ZitiIdentityFile.read(identity);
+        HttpsCalls calls = new HttpsCalls(
+                SslContexts.client(Identity.load(file.identityConfig().orElseThrow())), PATIENCE, 1 << 20);
+        String api = "https://localhost:" + PORT + "/edge/client/v1/";
+        String login = calls.send(
+                        "POST",
+                        URI.create(api + "authenticate?method=cert"),
+                        Map.of("Content-Type", "application/json"),
+                        "{}")
+                .toCompletableFuture()
+                .join()
+                .body();
+        String token = JsonText.orMissing(login).at("/data/token").asText();
+        return calls.send(
+                        "POST",
+                        URI.create(api + "sessions"),
+                        Map.of("Content-Type", "application/json", "zt-session", token),
+                        "{\"type\": \"Dial\", \"serviceId\": \"" + serviceId + "\"}")
+                .toCompletableFuture()
+                .join()
+                .status();
     }
 
     @Test

@@ -337,4 +337,27 @@ final class DashboardIT {
                 .startsWith("default-src 'none'")
                 .doesNotContain("unsafe");
     }
+
+    @Test
+    void servicesAndPeopleShowTheirHistoryAsTextAndInPages() {
+        for (int i = 0; i < 10; i++) {
+            api.patch(
+                    "services",
+                    api.resolve("services", "unhosted"),
+                    JSON.createObjectNode().put("maxIdleTimeMillis", 60_000 + i));
+        }
+        logIn("admin", PASSWORD);
+        browser.awaitText("Routers online");
+
+        follow("^='#/service?name=db'");
+        sees("Connection Verified ends alice " + SHOWN + " Policy dial", "The history starts at");
+
+        browser.run("location.hash = '#/service?name=unhosted'");
+        assertThat(sees("Newer Older")).doesNotContain("created service");
+        browser.click("[aria-label=Older]");
+        sees("created service");
+
+        browser.run("location.hash = '#/person?name=erin'");
+        sees("Person erin", "History Time Event Device", "new device");
+    }
 }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * pages, and any controller can serve the next one. It needs no leader. Thread-safe.
  */
 public final class ClusterHistory {
-    /** For one reply. A page takes two in a row, and commands wait 15 s. */
-    public static final Duration PATIENCE = Duration.ofSeconds(5);
+    /** For one reply: longer than a controller's own limit for a query. A page takes two in a row, and commands wait 15 s. */
+    public static final Duration PATIENCE = Duration.ofSeconds(6);
 
     static final int QUERIES_OF_ADMINISTRATORS = 4;
     static final int QUERIES_OF_USERS = 2;

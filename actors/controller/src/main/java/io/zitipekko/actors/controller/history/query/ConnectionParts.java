@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes one record of a connection that several controllers have recorded, after a failover or a resume. */
 final class ConnectionParts {
-    /** An adopted circuit has its start in milliseconds, so its two records start this close to each other. */
-    private static final long SAME_START_MICROS = 10_000;
+    /** The two records of an adopted circuit start at the beginning and at the end of its dial. */
+    private static final Duration LONGEST_DIAL = Duration.ofSeconds(10);
 
     /** A record, and the controller that has it. */
     record Part(String controller, HistoryRecord record) {
@@ -81,7 +81,10 @@ final class ConnectionParts {
     }
 
     private static HistoryRecord joined(List<HistoryRecord> parts) {
-        return HistoryRecordBuilder.builder(parts.get(0))
+        HistoryRecord dial =
+                parts.stream().filter(part -> !isAdopted(part)).findFirst().orElse(parts.get(0));
+        return HistoryRecordBuilder.builder(dial)
+                .position(parts.get(0).position())
                 .allowedBy(parts.stream()
                         .flatMap(part -> part.allowedBy().stream())
                         .distinct()
@@ -92,11 +95,18 @@ final class ConnectionParts {
                 .build();
     }
 
+    /** Its controller saw only the end of a circuit, so its start is near that of another part, on either side. */
+    private static boolean isAdopted(HistoryRecord part) {
+        return part.allowedBy().isEmpty() && part.duration() != null;
+    }
+
     /** Null unless a controller has seen the end of the last circuit. */
     private static @Nullable Duration duration(List<HistoryRecord> parts) {
-        long lastStart = parts.get(parts.size() - 1).position();
-        if (parts.stream()
-                .noneMatch(part -> part.duration() != null && lastStart - part.position() < SAME_START_MICROS)) {
+        HistoryRecord last = parts.get(parts.size() - 1);
+        HistoryRecord before = parts.get(parts.size() - 2);
+        boolean adoptedLast =
+                isAdopted(before) && Duration.between(before.at(), last.at()).compareTo(LONGEST_DIAL) < 0;
+        if (last.duration() == null && !adoptedLast) {
             return null;
         }
         Instant end = parts.stream()

@@ -66,6 +66,7 @@ final class ClusterHistoryTest {
         return HistoryRecord.of(START.plusSeconds(second), Kind.CONNECTION, Result.OK)
                 .device(new Named("d1", "laptop"))
                 .service(new Named("s1", "db"))
+                .allowedBy(List.of(new HistoryRecord.Permit("p1", "db.dial", false, "")))
                 .connectionId(connection);
     }
 
@@ -119,14 +120,14 @@ final class ClusterHistoryTest {
     @Test
     void aConnectionEndsWhenItsLastCircuitDoes() {
         Duration minute = Duration.ofMinutes(1);
-        HistoryRecordBuilder adopted = dial(1, "adopted").duration(minute);
-        controller("b", adopted.position(adopted.position() - 300), dial(60, "moved"));
+        controller("b", dial(0, "adopted").allowedBy(List.of()).detail("end").duration(minute), dial(60, "moved"));
         ClusterHistory history =
                 controller("a", dial(1, "adopted"), dial(2, "moved").duration(minute));
 
         assertThat(allPages(history, 1))
-                .extracting(HistoryRecord::connectionId, HistoryRecord::duration)
-                .containsExactly(tuple("moved", null), tuple("adopted", minute));
+                .containsExactly(
+                        dial(2, "moved").build(),
+                        dial(0, "adopted").duration(minute).build());
     }
 
     @Test
