@@ -77,7 +77,8 @@ public final class HistoryCommand implements Callable<Integer> {
                 ziti -> print(page -> Foreground.await(ziti.get("current-identity/history?" + query + page))));
     }
 
-    private int print(Function<String, JsonNode> pages) {
+    /** @param pages gets a page for the parameters that say which */
+    int print(Function<String, JsonNode> pages) {
         boolean forProgram = json.isRequested() || table.isCsv();
         HistoryOutput output = json.isRequested()
                 ? new HistoryOutput.Json(System.out)

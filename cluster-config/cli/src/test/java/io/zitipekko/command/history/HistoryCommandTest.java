@@ -1,0 +1,59 @@
+package io.zitipekko.command.history;
+
+import static io.zitipekko.command.CommandLines.printed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import picocli.CommandLine;
+
+@Isolated
+final class HistoryCommandTest {
+    private final Map<String, JsonNode> pages = new HashMap<>();
+
+    private void page(String asked, int count, @Nullable String next, String problem) {
+        ObjectNode page = JsonNodeFactory.instance.objectNode().put("next", next);
+        page.putArray("controllers").addObject().put("id", "ctrl1").put("problem", problem);
+        ArrayNode records = page.putArray("records");
+        for (int i = 0; i < count; i++) {
+            records.addObject().put("at", "2026-12-24T10:00:00Z");
+        }
+        pages.put(asked, page);
+    }
+
+    private String run(int exitCode, String... options) {
+        HistoryCommand command = CommandLine.populateCommand(new HistoryCommand(), options);
+        return printed(() -> assertThat(command.print(pages::get)).isEqualTo(exitCode));
+    }
+
+    @Test
+    void anExportGoesOnPastAnEmptyPageAndFailsIfAnyPageLacksAController() {
+        page("limit=500", 500, "9", "");
+        page("limit=500&cursor=9", 0, "8", "it is unreachable");
+        page("limit=500&cursor=8", 3, null, "");
+
+        assertThat(run(3, "--csv")).hasLineCount(1 + 503);
+    }
+
+    @Test
+    void aTableEndsAfterAHundredRecords() {
+        page("limit=100", 98, "9", "");
+        page("limit=2&cursor=9", 3, "8", "");
+
+        assertThat(run(0)).hasLineCount(1 + 100);
+    }
+
+    @Test
+    void jsonTellsThatTheLimitHasCutALongerLastPage() {
+        page("limit=1", 2, null, "");
+
+        assertThat(run(0, "-j", "--limit", "1")).containsOnlyOnce("\"at\"").contains("\"more\":true");
+    }
+}
