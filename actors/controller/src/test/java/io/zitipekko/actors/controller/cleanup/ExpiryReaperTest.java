@@ -7,12 +7,16 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.SampleRules;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.JobIdentity;
 import io.zitipekko.actors.model.entity.JoinRule;
+import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.AccessRequests;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.JobIdentities;
 import io.zitipekko.actors.model.type.JoinRules;
+import io.zitipekko.actors.model.type.RequestPolicies;
 import io.zitipekko.actors.model.type.SpentTokens;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.time.Duration;
@@ -69,6 +73,25 @@ class ExpiryReaperTest {
 
         sweepAfter(Duration.ofSeconds(1), ExpiryReaper.ofJobs(model, () -> now));
         assertThat(model.view().count(Identities.TYPE)).isZero();
+    }
+
+    @Test
+    void aRequestThatNobodyDecidesExpiresAndIsDeletedLater() {
+        Identity ann = Samples.identity("ann");
+        propose(
+                Samples.put(ann),
+                Samples.put(Samples.service("db")),
+                Samples.put(RequestPolicies.TYPE, Samples.requestPolicy("p1", "#all", "#all", "#all")));
+        propose(AccessRequests.ask(
+                model.view(), new AccessRequestId("r1"), ann, "db", Duration.ofHours(1), "why", now));
+
+        sweepAfter(AccessRequests.PENDING_FOR, ExpiryReaper.ofRequests(model, () -> now));
+        assertThat(model.view().all(AccessRequests.TYPE))
+                .extracting(request -> request.status().word())
+                .containsExactly("expired");
+
+        sweepAfter(AccessRequests.KEPT_FOR, ExpiryReaper.ofRequests(model, () -> now));
+        assertThat(model.view().count(AccessRequests.TYPE)).isZero();
     }
 
     @Test
