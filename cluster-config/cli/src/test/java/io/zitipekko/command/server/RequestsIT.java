@@ -138,6 +138,11 @@ class RequestsIT {
         assertThat(run("requests")).containsPattern("(?s)withdrawn +alice +typo.*denied +ctrl1-admin +later +curious");
         assertThat(refusal("approve " + id))
                 .isEqualTo("ziti-pekko: request " + id + " was already denied by ctrl1-admin");
+        assertThat(run("history --limit 1000").lines().filter(line -> line.contains(id)))
+                .as("newest first, and not also as an administrator's change")
+                .satisfiesExactly(
+                        denied -> assertThat(denied).contains("alice", "wiki", "denied by ctrl1-admin", "later"),
+                        asked -> assertThat(asked).contains("alice", "wiki", "requested", "curious"));
         assertThat(run("list request-policies")).containsPattern("wiki.requests +@wiki .*eng .*leads +4h");
     }
 
