@@ -139,7 +139,7 @@ curl -sS --fail -o /dev/null --cacert pki/root-ca/certs/root-ca.chain.pem "$(jq 
 "$ziti" invite --person carol --group engineering 2>&1 | grep -oE 'ey[A-Za-z0-9_.-]{100,}' | head -n 1 >carol.jwt
 "$ziti" up carol.jwt --home "$work/carol" --enroll-only >carol.enroll 2>&1
 # Stores: grants
-"$ziti" grant person:carol web --for 90d --reason "data fixture" >/dev/null
+"$ziti" grant person:carol database --for 90d --reason "data fixture" >/dev/null
 # Stores: request-policies access-requests
 add request-policies '{"name":"database","serviceRoles":["@'"$database"'"],"requesterRoles":["#group:engineering"],
   "approverRoles":["@'"$alice"'"],"maxDuration":"4h"}'
