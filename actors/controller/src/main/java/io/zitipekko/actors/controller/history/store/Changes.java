@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.ServicePolicy;
+import io.zitipekko.actors.model.type.Grants;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
@@ -32,9 +33,7 @@ final class Changes {
         return !(entity instanceof Grant
                         || entity instanceof AccessRequest
                         || entity instanceof Revocation
-                        || (entity instanceof ServicePolicy policy
-                                && policy.meta().system()
-                                && policy.name().equals("grant-" + policy.id())))
+                        || (entity instanceof ServicePolicy policy && Grants.owns(policy)))
                 && (change.author().type().equals("scim")
                         || ADMINISTRATIVE.matcher(source.method()).lookingAt());
     }
