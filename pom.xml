@@ -77,7 +77,7 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
     <okhttp.version>5.5.1</okhttp.version>
-    <sqlite.version>3.50.3.0</sqlite.version>
+    <sqlite.version>3.54.1.0</sqlite.version>
     <okio.version>3.18.1</okio.version>
     <micrometer.version>1.15.12</micrometer.version>
     <jagged.version>1.0.0</jagged.version>
