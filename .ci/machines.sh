@@ -86,9 +86,9 @@ expect() { # MACHINE SCRIPT PATTERN
   grep -qE "$3" "$work/out"
 }
 
-# Sets 'commands' to the lines of one of the README's two examples, as MACHINE COMMAND.
+# Sets 'commands' to the lines of one of the README's three examples, as MACHINE COMMAND.
 read_example() { # NUMBER LINES
-  mapfile -t commands < <(awk -v wanted="$1" '/^(server|db1|laptop)\$ / { if (!inside) n++; inside = 1; sub(/\$ +/, " "); sub(/ +# .*/, "")
-    if (n == wanted || n > 2) print; next } { inside = 0 }' "$package/README.md")
+  mapfile -t commands < <(awk -v wanted="$1" '/^(server|db1|laptop|lead)\$ / { if (!inside) n++; inside = 1; sub(/\$ +/, " "); sub(/ +# .*/, "")
+    if (n == wanted || n > 3) print; next } { inside = 0 }' "$package/README.md")
   [ ${#commands[@]} = "$2" ] || { echo "example $1 of the README has ${#commands[@]} commands (expected: $2)"; exit 1; }
 }
