@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.type.AccessRequests;
 import io.zitipekko.actors.model.type.Grants;
 import io.zitipekko.actors.model.type.Identities;
@@ -31,6 +32,12 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
     /** A controller whose clock is behind still accepts a token that has expired for the leader. */
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
+    /** After each batch, controllers and routers check all circuits of its holders, and SDKs read their services again. */
+    private static final int GRANTS_AT_ONCE = 2000;
+
+    /** The deletion of many grants would take the time that their circuits need to close. */
+    private static final Duration CLOSING = Duration.ofSeconds(5);
+
     /** Messages to this actor. */
     public sealed interface Command {}
 
@@ -42,6 +49,7 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
     private final InstantSource clock;
     private final BiFunction<ModelView, Instant, Stream<Change>> due;
     private final Deletions<Command> deletions;
+    private final int batchSize;
 
     private ExpiryReaper(
             ActorContext<Command> context,
@@ -54,6 +62,7 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
         this.model = model;
         this.clock = clock;
         this.due = due;
+        this.batchSize = author.equals(Grants.EXPIRY) ? 2 * GRANTS_AT_ONCE : Deletions.BATCH;
         this.deletions = new Deletions<>(context, model, "the deletion of " + what, author);
     }
 
@@ -106,9 +115,14 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
                 Grants.EXPIRY,
                 Duration.ofMillis(250),
                 (view, now) -> view.expiredGrants().values().stream()
+                        .filter(grant -> view.expiredGrants().size() <= Deletions.BATCH || !isClosing(grant, now))
                         .flatMap(grant -> Stream.of(
                                 new Change.Put<>(Grants.TYPE, grant, grant),
                                 new Change.Delete(Grants.TYPE, grant.id()))));
+    }
+
+    private static boolean isClosing(Grant grant, Instant now) {
+        return Duration.between(grant.expiresAt(), now).abs().compareTo(CLOSING) < 0;
     }
 
     private static Behavior<Command> create(
@@ -136,9 +150,8 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
 
     private Behavior<Command> sweep() {
         if (!deletions.underWay()) {
-            List<Change> batch = due.apply(model.view(), clock.instant())
-                    .limit(Deletions.BATCH)
-                    .toList();
+            List<Change> batch =
+                    due.apply(model.view(), clock.instant()).limit(batchSize).toList();
             if (!batch.isEmpty()) {
                 deletions.propose(batch, Deleted::new);
             }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +104,20 @@ class ExpiringModelTest {
         assertThat(authors).containsExactly(Grants.EXPIRY);
         assertThat(stored.view().all(ServicePolicies.TYPE)).isEmpty();
         assertThat(model.view().expiredGrants()).isEmpty();
+    }
+
+    @Test
+    void manyGrantsAreDeletedTogetherAfterTheirCircuitsHadTimeToClose() {
+        commit(IntStream.range(0, 200)
+                .mapToObj(n -> Samples.put(Grants.TYPE, GRANT.withId(new GrantId("many" + n))))
+                .toArray(Change[]::new));
+        assertEndsInMinutes(60);
+
+        sweep(model);
+        assertThat(stored.view().count(Grants.TYPE)).isEqualTo(201);
+        pass(Duration.ofSeconds(5));
+        sweep(model);
+        assertThat(stored.view().count(Grants.TYPE)).isZero();
     }
 
     @Test
