@@ -85,18 +85,23 @@ public final class HistoryBench implements Bench {
                 BenchNetwork off = BenchNetwork.startWithoutHistory(
                         setting.launcher(), setting.folder().resolve("history-off"))) {
             setting.progress().say("history.dial: warm-up");
-            for (BenchNetwork network : List.of(on, off)) {
-                Warmup.untilSteady(setting.sizes().warmup(), "ms", () -> cpuPerDial(setting, network));
-            }
+            // In turns, so that neither JVM has compiled more than the other.
+            Warmup.untilSteady(
+                    setting.sizes().warmup(), "ms", () -> cpuPerDial(setting, off) + cpuPerDial(setting, on));
             Rounds rounds = new Rounds();
+            double allWithout = 0;
+            double allWith = 0;
             for (int i = 0; i < setting.sizes().rounds(); i++) {
                 double without = cpuPerDial(setting, off);
                 double with = cpuPerDial(setting, on);
                 rounds.add("history.dial.off", "ms", without);
                 rounds.add("history.dial.on", "ms", with);
-                rounds.add("history.dial.ratio", "x", with / without);
+                allWithout += without;
+                allWith += with;
             }
             rounds.figures().forEach(setting.report()::add);
+            // Of the sums, because a garbage collection falls into one round and belongs to all.
+            setting.report().add(Figure.of("history.dial.ratio", "x", allWith / allWithout));
         }
     }
 

@@ -64,7 +64,7 @@ public record HistoryRecord(
         /** A request for access, or the decision about it. */
         REQUEST,
         GRANT,
-        /** A change by an administrator. */
+        /** A change by an administrator, or a person's new device. */
         CHANGE
     }
 

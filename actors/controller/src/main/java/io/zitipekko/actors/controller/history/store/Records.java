@@ -97,7 +97,7 @@ final class Records {
                     .orElse(record);
         }
         if (event instanceof DeviceEvent device) {
-            return begin(Kind.LOGIN, Result.OK, "")
+            return begin(Kind.CHANGE, Result.OK, "")
                     .person(named(device.person()))
                     .device(new Named(
                             device.device().id().value(), device.device().name()))
