@@ -9,7 +9,10 @@ import static io.zitipekko.interop.SharedNetwork.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.status.LinkStatus;
+import io.zitipekko.management.ManagementClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -70,6 +73,28 @@ final class JavaSdkIT {
         try (JavaSdkProcess client = net.javaClient("refused", FORBIDDEN)) {
             client.awaitLine("@done", PATIENCE);
             assertThat(client.lines("@refused")).as(client.output()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aGrantLetsItInAndItsExpiryEndsTheConnection(SharedNetwork net) {
+        String store = net.javaGuest("java-guest");
+        ManagementClient api = net.network().management();
+        ObjectNode grant = JsonNodeFactory.instance
+                .objectNode()
+                .put("identityId", api.resolve("identities", "java-guest"))
+                .put("serviceId", api.resolve("services", OURS))
+                .put("reason", "test");
+        String longer = api.create("grants", grant.put("durationSeconds", 3600))
+                .path("id")
+                .asText();
+
+        try (JavaSdkProcess client = JavaSdkProcess.start("talk", store, OURS, TEXT)) {
+            client.awaitLines("@round", 20, PATIENCE);
+            api.create("grants", grant.put("durationSeconds", 1));
+            api.delete("grants", longer);
+
+            assertThat(client.awaitLine("Exception in thread", PATIENCE)).contains("the stream ended");
         }
     }
 

@@ -152,6 +152,12 @@ final class SharedNetwork implements ExtensionContext.Store.CloseableResource, A
         return JavaSdkProcess.start(line);
     }
 
+    /** Enrolls an identity that no policy selects, and returns its store. */
+    String javaGuest(String name) {
+        enrollJavaSdk(name, "guests");
+        return store(name);
+    }
+
     @Override
     public void close() {
         javaHost.close();
