@@ -235,7 +235,7 @@ public final class HostDialer implements EgressDialer {
                     .string(EdgeHeader.XGRESS_ADDRESS, dial.address().value());
         }
         Message request = Message.of(EdgeContentType.DIAL, headers.build(), t.bindToken());
-        return terminators.unlessAbandoned(t, t.connection().channel().request(Lane.HIGH, request, timeout));
+        return terminators.unlessAbandoned(t, () -> t.connection().channel().request(Lane.HIGH, request, timeout));
     }
 
     private static void copy(PeerData from, int id, Headers.Builder to, int shown) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** The terminators that SDKs host here, by id. Only {@link HostedServices} writes it. Dials read it without waiting. */
 public final class TerminatorTable {
@@ -39,14 +40,21 @@ public final class TerminatorTable {
         }
     }
 
-    /** A host's answer to a dial. Fails early by {@link #abandonDials}. */
-    CompletionStage<Message> unlessAbandoned(HostedTerminator terminator, CompletionStage<Message> answer) {
+    /** A host's answer to a dial. Fails early by {@link #abandonDials}, which may come as soon as the dial is sent. */
+    CompletionStage<Message> unlessAbandoned(HostedTerminator terminator, Supplier<CompletionStage<Message>> send) {
         Listener id = new Listener(terminator.connection(), terminator.connId());
-        CompletableFuture<Message> dial = answer.thenApply(same -> same).toCompletableFuture();
+        CompletableFuture<Message> dial = new CompletableFuture<>();
         dials.compute(id, (key, known) -> {
             Set<CompletableFuture<Message>> waiting = known == null ? new HashSet<>() : known;
             waiting.add(dial);
             return waiting;
+        });
+        var unused = send.get().whenComplete((message, failure) -> {
+            if (failure == null) {
+                dial.complete(message);
+            } else {
+                dial.completeExceptionally(failure);
+            }
         });
         return dial.whenComplete((message, failure) -> dials.computeIfPresent(id, (key, waiting) -> {
             waiting.remove(dial);
