@@ -39,7 +39,11 @@ public record Reachability(
 
     private CompletionStage<Optional<String>> atRouter(List<EdgeRouterDetail> routers) {
         if (routers.isEmpty()) {
-            return CompletableFuture.completedStage(Optional.of("no edge router policy gives this identity a router"));
+            // Whoever may only ask for access gets the routers with the grant.
+            return inTime(catalog.services())
+                    .thenApply(services -> services.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of("no edge router policy gives this identity a router"));
         }
         return inTime(keeper.session()
                         .thenCompose(session -> channels.best(session, routers))
