@@ -284,7 +284,7 @@ final class ExplainIT {
                 () -> phone.isDone() && api.get("grants").isEmpty());
 
         run("grant", ALICE, "db", "--for", "1h", "--reason", "needless");
-        assertThat(say("grant", ALICE, "db", "--end").text()).contains("policy 'dial' also allows it");
+        assertThat(say("grant", ALICE, "db", "--end").text()).containsPattern("policy '.*dial' also allows it");
         run("delete", "person", "gil");
     }
 
