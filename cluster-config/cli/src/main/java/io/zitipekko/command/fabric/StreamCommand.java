@@ -51,6 +51,9 @@ public final class StreamCommand {
         @Option(names = "--access-refused", description = "Refused enrollments, sessions, connections and requests.")
         boolean accessRefused;
 
+        @Option(names = "--access-requests", description = "Access requests and their decisions.")
+        boolean accessRequests;
+
         @Option(names = "--alerts", description = "Router alerts.")
         boolean alerts;
 
@@ -77,6 +80,9 @@ public final class StreamCommand {
 
         @Option(names = "--entity-counts", description = "Periodic entity counts.")
         boolean entityCounts;
+
+        @Option(names = "--grants", description = "New, extended, ended and expired grants.")
+        boolean grants;
 
         @Option(names = "--links", description = "Link events.")
         boolean links;
@@ -148,6 +154,7 @@ public final class StreamCommand {
         ObjectNode request() {
             List<Kind> kinds = new ArrayList<>(List.of(
                     new Kind("accessRefused", accessRefused),
+                    new Kind("accessRequest", accessRequests),
                     new Kind("alert", alerts),
                     new Kind("apiSession", apiSessions),
                     new Kind("authentication", authentications),
@@ -157,6 +164,7 @@ public final class StreamCommand {
                     new Kind("device", devices),
                     new Kind("entityChange", entityChange),
                     new Kind("entityCount", entityCounts),
+                    new Kind("grant", grants),
                     new Kind("link", links),
                     new Kind("metrics", metrics),
                     new Kind("router", routers),
