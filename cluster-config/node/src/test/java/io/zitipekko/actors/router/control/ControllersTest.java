@@ -117,10 +117,11 @@ final class ControllersTest {
                                 .build()));
     }
 
-    private void startAtFirst() throws InterruptedException {
+    /** Waits for the first dial, because a message before the actor's start would find no handler. */
+    private void startAt(List<TransportAddress> first) throws InterruptedException {
         CountDownLatch started = new CountDownLatch(1);
         kit.spawn(Controllers.create(
-                List.of(FIRST),
+                first,
                 address -> null,
                 connections,
                 messages,
@@ -135,7 +136,7 @@ final class ControllersTest {
     @Test
     void keepsTheAddressToWhichAControllerWillMove() throws Exception {
         connections.add(CONTROLLER, channel, FIRST);
-        startAtFirst();
+        startAt(List.of(FIRST));
         TransportAddress next = TransportAddress.tls("127.0.0.1", 2);
         movesTo(next);
         assertThat(remembered.receiveMessage(Duration.ofSeconds(60))).containsExactlyInAnyOrder(FIRST, next);
@@ -147,7 +148,7 @@ final class ControllersTest {
 
     @Test
     void anAddressMayComeBackAtOnce() throws Exception {
-        startAtFirst();
+        startAt(List.of(FIRST));
 
         for (int i = 1; i <= 100; i++) {
             announce(2 * i, TransportAddress.tls("127.0.0.1", 2));
@@ -210,15 +211,7 @@ final class ControllersTest {
         TransportAddress second = TransportAddress.tls("ctrl2", 1280);
         TransportAddress third = TransportAddress.tls("ctrl3", 1280);
         List<TransportAddress> all = List.of(TransportAddress.tls("ctrl1", 1280), second, third);
-        kit.spawn(Controllers.create(
-                all,
-                address -> {
-                    throw new IllegalStateException("this test dials nobody");
-                },
-                connections,
-                messages,
-                addresses -> remembered.ref().tell(addresses),
-                ControlDialer.direct(kit.system())));
+        startAt(all);
         InMemoryModel model = InMemoryModel.create();
         change(model, Samples.put(io.zitipekko.actors.model.type.Controllers.TYPE, Samples.controller("ctrl1")));
 
@@ -248,18 +241,10 @@ final class ControllersTest {
     }
 
     @Test
-    void leavesARemovedControllerAtTheWordOfAnyOther() {
+    void leavesARemovedControllerAtTheWordOfAnyOther() throws Exception {
         TransportAddress second = TransportAddress.tls("ctrl2", 1280);
         TransportAddress third = TransportAddress.tls("ctrl3", 1280);
-        kit.spawn(Controllers.create(
-                List.of(second, third),
-                address -> {
-                    throw new IllegalStateException("this test dials nobody");
-                },
-                connections,
-                messages,
-                addresses -> remembered.ref().tell(addresses),
-                ControlDialer.direct(kit.system())));
+        startAt(List.of(second, third));
         InMemoryModel model = InMemoryModel.create();
         change(
                 model,
