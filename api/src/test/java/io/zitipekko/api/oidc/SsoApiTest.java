@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import io.zitipekko.actors.controller.event.EventBus;
+import io.zitipekko.actors.controller.event.access.AuthenticationEvent;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
@@ -30,6 +32,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -292,6 +295,23 @@ final class SsoApiTest {
 
         assertThat(refresh(device, tokens).json().path("expires_in").asInt()).isGreaterThan(600);
         assertThat(other.tokensByCertificate().path("expires_in").asInt()).isBetween(1, 60);
+    }
+
+    @Test
+    void theAuditSeesEachLaterLoginOfADevice() {
+        LoginClient device = device(claims("company", "audited"));
+        List<AuthenticationEvent> told = new CopyOnWriteArrayList<>();
+
+        try (EventBus.Subscription listening = world.events.subscribe(AuthenticationEvent.class, told::add)) {
+            logInAgain(device, claims("company", "audited"));
+            logInAgain(device, claims("company", "stranger"));
+        }
+
+        assertThat(told).extracting(AuthenticationEvent::eventType).containsExactly("success", "fail");
+        assertThat(told)
+                .extracting(AuthenticationEvent::identityId)
+                .containsOnly(devices("audited@example.com").get(0).id());
+        assertThat(told.get(1).reason()).contains("this device does not belong to 'stranger@example.com'");
     }
 
     @Test

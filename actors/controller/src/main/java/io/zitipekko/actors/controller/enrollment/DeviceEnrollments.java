@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
+import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.external.ExternalTokens;
@@ -25,6 +26,7 @@ import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.text.Cause;
+import io.zitipekko.transport.text.Explanation;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +43,7 @@ public final class DeviceEnrollments {
     private final NetworkCa authority;
     private final BoundedWork signing;
     private final TimeOrderedIds ids;
+    private final LoginReports reports;
     private final InstantSource clock;
 
     DeviceEnrollments(
@@ -49,6 +52,7 @@ public final class DeviceEnrollments {
             NetworkCa authority,
             BoundedWork signing,
             TimeOrderedIds ids,
+            LoginReports reports,
             InstantSource clock) {
         this.model = model;
         this.tokens = tokens;
@@ -56,6 +60,7 @@ public final class DeviceEnrollments {
         this.authority = authority;
         this.signing = signing;
         this.ids = ids;
+        this.reports = reports;
         this.clock = clock;
     }
 
@@ -103,7 +108,11 @@ public final class DeviceEnrollments {
                                 .orElseThrow(() -> new SsoRefusal("the token is not from an SSO provider")),
                         verified,
                         source,
-                        (person, view, now) -> List.of(SsoLogins.renewal(person, device, view, now)))));
+                        (person, view, now) -> List.of(SsoLogins.renewal(person, device, view, now))))
+                .whenComplete((stored, failure) -> reports.renewal(
+                        device.id(),
+                        source.remoteAddress(),
+                        failure == null ? "" : Explanation.of(Cause.of(failure)))));
     }
 
     private static <T> CompletionStage<T> explained(CompletionStage<T> stage) {

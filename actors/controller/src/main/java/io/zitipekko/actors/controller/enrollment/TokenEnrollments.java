@@ -1,6 +1,7 @@
 package io.zitipekko.actors.controller.enrollment;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
+import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.NetworkCa;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.login.external.ClaimSelector;
@@ -58,6 +59,7 @@ public final class TokenEnrollments {
             NetworkCa authority,
             BoundedWork signing,
             TimeOrderedIds ids,
+            LoginReports reports,
             InstantSource clock) {
         this.model = model;
         this.tokens = tokens;
@@ -65,7 +67,7 @@ public final class TokenEnrollments {
         this.signing = signing;
         this.ids = ids;
         this.clock = clock;
-        this.devices = new DeviceEnrollments(model, tokens, authority, signing, ids, clock);
+        this.devices = new DeviceEnrollments(model, tokens, authority, signing, ids, reports, clock);
     }
 
     /** Handles the tokens of SSO providers. */

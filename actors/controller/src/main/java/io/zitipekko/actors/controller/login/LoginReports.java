@@ -68,6 +68,15 @@ public final class LoginReports {
                 person));
     }
 
+    /**
+     * The SSO login that starts a device's next period. It needs no log line, because the device prints the reason.
+     *
+     * @param reason reason of the refusal; empty on success
+     */
+    public void renewal(IdentityId device, String remoteAddress, String reason) {
+        publish(device, null, Method.EXTERNAL_TOKEN, remoteAddress, reason, false);
+    }
+
     /** Tells that the second factor of a log-in was refused. */
     public void wrongCode(IdentityId identity, String remoteAddress) {
         Instant now = clock.instant();

@@ -262,8 +262,8 @@ public record SessionServices(
                 .totpTokens(new TotpTokens(signed, settings.edgeApiAddress(), clock))
                 .externalTokens(externalTokens)
                 .approvers(new ApproverSessions(model, externalTokens, signed, loginReports, clock))
-                .tokenEnrollments(
-                        new TokenEnrollments(model, externalTokens, settings.authority(), signing, ids, clock))
+                .tokenEnrollments(new TokenEnrollments(
+                        model, externalTokens, settings.authority(), signing, ids, loginReports, clock))
                 .build();
     }
 }
