@@ -40,7 +40,7 @@ sealed interface HistoryOutput {
         @Override
         public void end(Coverage coverage, boolean more) {
             if (rows.isEmpty()) {
-                out.println("No records match.");
+                out.println(coverage.isComplete() ? "No records match." : "No records were received.");
             } else {
                 Table.of(Cells.TABLE, rows).print(out);
             }

@@ -84,6 +84,16 @@ final class HistoryOutputTest {
     }
 
     @Test
+    void anIncompleteAnswerDoesNotClaimThatNothingMatches() throws IOException {
+        Coverage coverage = new Coverage();
+        coverage.add(JSON.readTree("[{\"id\": \"a\", \"problem\": \"it is unreachable\"}]"));
+
+        new HistoryOutput.Text(out).end(coverage, false);
+
+        assertThat(bytes.toString(StandardCharsets.UTF_8)).isEqualToIgnoringNewLines("No records were received.");
+    }
+
+    @Test
     void aControllerThatMissedOnePageIsReportedBesideTheGapsOfOthers() throws IOException {
         String other =
                 """

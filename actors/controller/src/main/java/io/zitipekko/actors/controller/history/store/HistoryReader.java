@@ -49,6 +49,10 @@ final class HistoryReader {
         try (Sql sql = new Sql(file, true)) {
             sql.interruptWhen(isLate);
             sql.script("BEGIN");
+            if (sql.number("PRAGMA user_version").orElseThrow() == 0) {
+                // The tables come with the first commit.
+                throw new IOException("'" + file + "' is still being created; try again");
+            }
             HistoryReader reader = new HistoryReader(sql, query);
             List<HistoryRecord> records = reader.records();
             OptionalLong oldest = sql.number("SELECT min(position) FROM records");

@@ -45,6 +45,7 @@ public final class RecordedHistory implements History {
 
     private final Supplier<ModelView> model;
     private final InstantSource clock;
+    private final Duration longestQuery;
     private final Backlog backlog;
     private final HistoryWriter writer;
     private final ScheduledThreadPoolExecutor writing =
@@ -60,7 +61,12 @@ public final class RecordedHistory implements History {
     private volatile EventBus.Subscription subscription = () -> {};
 
     private RecordedHistory(
-            HistorySettings settings, Supplier<ModelView> model, InstantSource clock, HistoryWriter.FreeSpace disk) {
+            HistorySettings settings,
+            Supplier<ModelView> model,
+            InstantSource clock,
+            HistoryWriter.FreeSpace disk,
+            Duration longestQuery) {
+        this.longestQuery = longestQuery;
         this.model = model;
         this.clock = clock;
         this.backlog = new Backlog(clock);
@@ -72,8 +78,13 @@ public final class RecordedHistory implements History {
     /** Returns at once, and records all later events. */
     public static RecordedHistory start(
             HistorySettings settings, EventBus events, Supplier<ModelView> model, InstantSource clock) {
-        return start(settings, events, model, clock, folder -> Files.getFileStore(folder)
-                .getUsableSpace());
+        return start(
+                settings,
+                events,
+                model,
+                clock,
+                folder -> Files.getFileStore(folder).getUsableSpace(),
+                LONGEST_QUERY);
     }
 
     static RecordedHistory start(
@@ -81,8 +92,9 @@ public final class RecordedHistory implements History {
             EventBus events,
             Supplier<ModelView> model,
             InstantSource clock,
-            HistoryWriter.FreeSpace disk) {
-        RecordedHistory history = new RecordedHistory(settings, model, clock, disk);
+            HistoryWriter.FreeSpace disk,
+            Duration longestQuery) {
+        RecordedHistory history = new RecordedHistory(settings, model, clock, disk, longestQuery);
         var unused = history.writing.scheduleWithFixedDelay(
                 () -> history.commit(Also.REMOVE_OLD), 0, REMOVE_OLD_EVERY.toMillis(), TimeUnit.MILLISECONDS);
         history.subscription = events.subscribe(history::offer);
@@ -120,7 +132,7 @@ public final class RecordedHistory implements History {
     /** Has all events that were published before it, or else a gap for those that a slow disk holds up. */
     @Override
     public CompletionStage<HistoryPage> query(HistoryQuery query) {
-        long deadline = System.nanoTime() + LONGEST_QUERY.toNanos();
+        long deadline = System.nanoTime() + longestQuery.toNanos();
         CompletableFuture<HistoryPage> page = new CompletableFuture<>();
         Instant now = clock.instant();
         Instant waiting = backlog.waitingSince().orElse(now);
@@ -157,8 +169,7 @@ public final class RecordedHistory implements History {
 
     private String unreadable(Throwable failure) {
         if (failure instanceof SQLException sql && Sql.isInterrupt(sql)) {
-            return "the query of its history took more than " + LONGEST_QUERY.toSeconds()
-                    + " s; ask for a shorter time";
+            return "the query of its history took more than " + longestQuery.toSeconds() + " s; ask for a shorter time";
         }
         return "its history cannot be read: " + writer.status().problem().orElse(Explanation.of(failure));
     }

@@ -75,6 +75,9 @@ class RecordedHistoryTest {
     private final EventBus events = new EventBus();
     private volatile Instant now = START;
     private volatile CompletableFuture<Long> freeSpace = CompletableFuture.completedFuture(Long.MAX_VALUE);
+    /** Long enough that a busy machine does not look like a hanging disk. */
+    private Duration longestQuery = Duration.ofMinutes(2);
+
     private RecordedHistory history;
 
     @TempDir
@@ -368,6 +371,25 @@ class RecordedHistoryTest {
     }
 
     @Test
+    void aQueryBeforeTheFirstCommitSaysToTryAgain() {
+        stop();
+        folder = temp.resolve("new");
+        freeSpace = new CompletableFuture<>();
+        longestQuery = Duration.ofMillis(100);
+        start(HistorySettings.DEFAULT_SIZE);
+        try {
+            await().until(() -> freeSpace.getNumberOfDependents() > 0);
+
+            assertThatThrownBy(() -> page(query()))
+                    .hasCauseInstanceOf(History.Unavailable.class)
+                    .hasMessageEndingWith("is still being created; try again");
+        } finally {
+            freeSpace.complete(Long.MAX_VALUE);
+        }
+        await().ignoreExceptions().until(() -> records(query()).isEmpty());
+    }
+
+    @Test
     void leavesTheLastDiskSpaceToTheRaftLogAndGoesOnLater() {
         page(query());
         freeSpace = CompletableFuture.completedFuture(HistoryWriter.LEAVE_FREE - 1);
@@ -393,6 +415,23 @@ class RecordedHistoryTest {
         assertThat(ids(query())).containsExactly(FIRST);
         assertThat(page(query()).gaps()).extracting(Gap::cause).containsExactly(Cause.DAMAGED);
         assertThat(folder.resolve("damaged.db")).content().startsWith("garbage");
+    }
+
+    @Test
+    void aFileOfANewerReleaseIsLeftAlone() throws Exception {
+        stop();
+        Path file = folder.resolve(HistoryFile.NAME);
+        try (Sql sql = new Sql(file, false)) {
+            sql.script("PRAGMA user_version = 1000");
+        }
+        byte[] before = Files.readAllBytes(file);
+        start(HistorySettings.DEFAULT_SIZE);
+        open(FIRST, "bob", "db");
+
+        assertThat(page(query()).gaps()).extracting(Gap::cause).contains(Cause.WRITE_FAILED);
+        assertThat(history.status().orElseThrow().problem().orElseThrow()).contains("a newer release wrote it");
+        stop();
+        assertThat(file).hasBinaryContent(before);
     }
 
     @Test
@@ -449,7 +488,8 @@ class RecordedHistoryTest {
                 events,
                 model::view,
                 () -> now,
-                disk -> freeSpace.join());
+                disk -> freeSpace.join(),
+                longestQuery);
     }
 
     private void restart(long maxSize) {
