@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -127,7 +128,10 @@ public final class Explanation {
             return "permission denied for " + e.getFile() + ": change its owner or permissions";
         }
         if (t instanceof FileAlreadyExistsException e) {
-            return e.getFile() + " already exists";
+            // The JDK reports a file in the place of a wanted folder in the same way.
+            boolean wantsFolder = Stream.of(e.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("createDirectories"));
+            return e.getFile() + (wantsFolder ? " is not a folder: move it away" : " already exists");
         }
         if (t instanceof NotDirectoryException e) {
             return e.getFile() + " is not a folder";

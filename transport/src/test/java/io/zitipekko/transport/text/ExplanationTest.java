@@ -25,6 +25,7 @@ import javax.net.ssl.SSLHandshakeException;
 import org.assertj.core.api.ThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ExplanationTest {
     private static String explained(ThrowingCallable call) {
@@ -38,6 +39,14 @@ class ExplanationTest {
         assertThat(Explanation.of(new CompletionException(new AccessDeniedException("/secret"))))
                 .isEqualTo("permission denied for /secret: change its owner or permissions");
         assertThat(Explanation.of(new MalformedInputException(1))).contains("not UTF-8");
+    }
+
+    @Test
+    void explainsAFileInThePlaceOfAFolder(@TempDir Path folder) throws IOException {
+        Path file = Files.createFile(folder.resolve("history"));
+
+        assertThat(explained(() -> Files.createDirectories(file))).isEqualTo(file + " is not a folder: move it away");
+        assertThat(explained(() -> Files.createFile(file))).isEqualTo(file + " already exists");
     }
 
     @Test
