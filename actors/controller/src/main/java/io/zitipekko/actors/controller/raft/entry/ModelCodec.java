@@ -218,6 +218,7 @@ public final class ModelCodec {
                     call = new CallId(parts[0], parts[1]);
                 } else if (field.equals("author")) {
                     author = in.readValueAs(Proposal.Author.class);
+                    expect(author != null, "an author");
                 } else if (field.equals("changes")) {
                     while (in.nextToken() != JsonToken.END_ARRAY) {
                         changes.add(readChange(in, () -> newer.set(changes.size())));
