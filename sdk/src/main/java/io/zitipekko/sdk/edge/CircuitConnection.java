@@ -193,7 +193,11 @@ public final class CircuitConnection extends EdgeConnection {
 
     @Override
     boolean write(ByteString body) {
-        return end.send(body) != CircuitEnd.SendResult.FULL;
+        CircuitEnd.SendResult result = end.send(body);
+        if (result == CircuitEnd.SendResult.CLOSED) {
+            dropsWrites = true;
+        }
+        return result != CircuitEnd.SendResult.FULL;
     }
 
     @Override

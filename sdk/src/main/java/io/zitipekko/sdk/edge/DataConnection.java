@@ -244,6 +244,7 @@ public final class DataConnection extends EdgeConnection {
     private boolean send(Message message) {
         synchronized (this) {
             if (closedByPeer || closedByUs) {
+                dropsWrites = true;
                 return true;
             }
             if (unsent.size() >= MAX_UNSENT) {

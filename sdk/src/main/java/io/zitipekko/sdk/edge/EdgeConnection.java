@@ -33,6 +33,9 @@ public abstract sealed class EdgeConnection implements MessageSink permits DataC
     }
 
     final EdgeChannel edge;
+    /** Set by the first {@link #write} that finds this direction ended. It drops all later data too. */
+    volatile boolean dropsWrites;
+
     private final ConnId id;
     private final String name;
 

@@ -198,6 +198,10 @@ public final class EdgeConnectionFlow<T>
             if (own == null || closed) {
                 return;
             }
+            if (own.dropsWrites) {
+                // Nothing back-pressures any more, so encrypting this would keep the event loop from all other work.
+                unwritten = ByteString.emptyByteString();
+            }
             int most = framing == Framing.BYTES ? CHUNK : LONGEST_DATAGRAM;
             while (!blocked && !unwritten.isEmpty()) {
                 ByteString next = unwritten.take(most);

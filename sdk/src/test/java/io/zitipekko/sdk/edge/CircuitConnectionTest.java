@@ -59,6 +59,17 @@ class CircuitConnectionTest {
         assertThat(unread.taken()).isZero();
     }
 
+    @Test
+    void aWriterLearnsThatAnEndedCircuitDropsItsData() {
+        CircuitConnection connection = connect("ended");
+        connection.onChannelClosed("lost");
+        assertThat(connection.dropsWrites).isFalse();
+
+        assertThat(connection.write(CHUNK)).isTrue();
+
+        assertThat(connection.dropsWrites).isTrue();
+    }
+
     private CircuitConnection connect(String circuit) {
         CircuitConnection connection = edge.register(id -> new CircuitConnection(
                 edge, id, "connection", new CircuitId(circuit), CircuitEnd.Side.INITIATOR, CircuitMemory.of(unread)));

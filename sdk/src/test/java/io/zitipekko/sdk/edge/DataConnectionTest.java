@@ -51,6 +51,19 @@ class DataConnectionTest {
     }
 
     @Test
+    void aWriterLearnsThatAClosedConnectionDropsItsData() {
+        connection.attach(listener());
+        connection.write(CHUNK);
+        assertThat(connection.dropsWrites).isFalse();
+
+        connection.onMessage(Message.of(EdgeContentType.STATE_CLOSED, Headers.EMPTY, ""));
+        connection.write(CHUNK);
+
+        assertThat(connection.dropsWrites).isTrue();
+        assertThat(queued).hasSize(1);
+    }
+
+    @Test
     void aReaderOnAnotherThreadResumesOnlyAfterThePause() throws Exception {
         connection.attach(listener());
         Thread reader = new Thread(() -> {
