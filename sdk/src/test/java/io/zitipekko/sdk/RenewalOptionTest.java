@@ -27,6 +27,7 @@ class RenewalOptionTest {
     @AfterEach
     void stop() {
         system.terminate();
+        system.getWhenTerminated().toCompletableFuture().join();
     }
 
     @Test

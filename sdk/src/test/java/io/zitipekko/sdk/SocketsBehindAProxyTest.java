@@ -43,6 +43,7 @@ class SocketsBehindAProxyTest {
         List.of("https.proxyHost", "https.proxyPort", "http.nonProxyHosts").forEach(System::clearProperty);
         threads.shutdownNow();
         system.terminate();
+        system.getWhenTerminated().toCompletableFuture().join();
     }
 
     @Test

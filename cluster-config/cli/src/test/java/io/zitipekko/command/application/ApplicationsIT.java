@@ -93,6 +93,7 @@ class ApplicationsIT {
         } finally {
             running.ziti().close().toCompletableFuture().join();
             running.system().terminate();
+            running.system().getWhenTerminated().toCompletableFuture().join();
         }
     }
 

@@ -137,6 +137,7 @@ final class ExplainIT {
     static void stop() {
         if (system != null) {
             system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
         }
         AdministeredNetwork.stop(network);
     }

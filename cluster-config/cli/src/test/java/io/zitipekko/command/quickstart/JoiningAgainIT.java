@@ -87,6 +87,7 @@ class JoiningAgainIT {
         } finally {
             member.close().toCompletableFuture().join();
             system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
         }
     }
 

@@ -96,6 +96,7 @@ final class KilledLeaderIT {
     void stop() {
         if (applications != null) {
             applications.terminate();
+            applications.getWhenTerminated().toCompletableFuture().join();
         }
         if (network != null) {
             network.close();

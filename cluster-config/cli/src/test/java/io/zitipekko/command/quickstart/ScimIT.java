@@ -99,6 +99,7 @@ final class ScimIT {
         PROVIDER.close();
         if (applications != null) {
             applications.terminate();
+            applications.getWhenTerminated().toCompletableFuture().join();
         }
         if (network != null) {
             network.close();

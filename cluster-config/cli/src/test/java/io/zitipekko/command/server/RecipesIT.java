@@ -85,6 +85,7 @@ final class RecipesIT {
     static void stop() throws InterruptedException {
         if (system != null) {
             system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
         }
         SERVERS.values().forEach(Thread::interrupt);
         for (Thread server : SERVERS.values()) {

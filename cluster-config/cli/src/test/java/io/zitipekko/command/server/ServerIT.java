@@ -392,6 +392,7 @@ class ServerIT {
                     .asBoolean();
         } finally {
             system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
         }
     }
 
@@ -498,6 +499,7 @@ class ServerIT {
                     .isEqualTo(1 << 16);
         } finally {
             system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
         }
         assertThat(home.resolve("controller.yml")).hasContent(config);
         assertThat(mode(archive)).isEqualTo("rw-------");

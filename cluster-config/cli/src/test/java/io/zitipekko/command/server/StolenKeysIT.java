@@ -106,6 +106,7 @@ final class StolenKeysIT {
     private static ActorSystem<Void> system;
     private static ZitiContext client;
     private static Echo open;
+    private static int starting;
 
     /** A connection to the echo service. */
     private record Echo(BoundedSourceQueue<ByteString> out, SinkQueueWithCancel<ByteString> in) {
@@ -166,6 +167,7 @@ final class StolenKeysIT {
     static void stop() throws InterruptedException {
         if (system != null) {
             system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
         }
         SERVERS.values().forEach(Thread::interrupt);
         for (Thread server : SERVERS.values()) {
@@ -330,6 +332,11 @@ final class StolenKeysIT {
                 .ignoreExceptions()
                 .until(() -> entersClusterPort(
                         certified(pki(1).authority(CA), keys, SpiffeId.controller(stolen.trustDomain(), "genuine"))));
+        assertThat(entersClusterPort(forged)).isFalse();
+
+        // An interrupt does not stop a controller that waits for quorum, and it would write while JUnit deletes its
+        // folder.
+        serve(2);
         assertThat(entersClusterPort(forged)).isFalse();
     }
 
@@ -498,10 +505,12 @@ final class StolenKeysIT {
                 .toArray(String[]::new);
         Thread server = new Thread(() -> CommandLines.run(words));
         SERVERS.put(number, server);
+        starting++;
         server.start();
         return server;
     }
 
+    /** Waits also for the servers that were only launched. */
     private static void serve(int number, String... options) {
         PrintStream before = System.out;
         ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -510,8 +519,9 @@ final class StolenKeysIT {
             Thread server = launch(number, options);
             await().atMost(PATIENCE)
                     .until(() -> !server.isAlive()
-                            || text.toString(StandardCharsets.UTF_8).contains("Only this machine"));
+                            || text.toString(StandardCharsets.UTF_8).split("Only this machine", -1).length > starting);
             assertThat(server.isAlive()).isTrue();
+            starting = 0;
         } finally {
             System.setOut(before);
         }
