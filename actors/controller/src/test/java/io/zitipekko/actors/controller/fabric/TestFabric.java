@@ -16,8 +16,10 @@ import io.zitipekko.actors.controller.session.DialAuthorizer;
 import io.zitipekko.actors.controller.session.DialDecision;
 import io.zitipekko.actors.controller.session.LoginRequest;
 import io.zitipekko.actors.controller.session.Parties;
+import io.zitipekko.actors.controller.session.PeerLookup;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.controller.session.SessionServicesBuilder;
+import io.zitipekko.actors.controller.session.TrialTokens;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.NetworkTuning;
 import io.zitipekko.actors.controller.work.BoundedWork;
@@ -204,6 +206,13 @@ final class TestFabric implements AutoCloseable {
                 clock);
         SessionServices sessions = SessionServicesBuilder.builder()
                 .apiSessions(new NoSessions())
+                .peers(new PeerLookup(
+                        model,
+                        network,
+                        new TrialTokens(signed, clock),
+                        new BoundedWork(Runnable::run, 1, "peer verification"),
+                        () -> CompletableFuture.completedStage(true),
+                        clock))
                 .serviceSessionTokens(new ServiceSessionTokens(signed, "127.0.0.1:1280", clock))
                 .dialAuthorizer(new DialAuthorizer() {
                     @Override
