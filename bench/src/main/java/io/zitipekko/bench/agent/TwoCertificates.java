@@ -14,6 +14,8 @@ import io.zitipekko.sdk.session.ServiceCatalog;
 import io.zitipekko.sdk.session.SessionRefresher;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.tls.SslContexts;
+import io.zitipekko.transport.verified.LocalEnd;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorSystem;
 
@@ -43,12 +45,10 @@ final class TwoCertificates {
                 logsIn.anchors(),
                 options,
                 channels::retireOthersThan);
-        dialer = new Dialer(
-                keeper,
-                new ServiceCatalog(client, keeper),
-                channels,
-                Posture.SILENT,
-                PeerQueries.localEnd(system, client, keeper));
+        // No authenticator has the second certificate, so a host would rightly refuse it as proof.
+        LocalEnd own = PeerQueries.localEnd(system, client, keeper);
+        LocalEnd unverified = new LocalEnd(Optional::empty, own.controllers(), own.handshakes(), own.nanos());
+        dialer = new Dialer(keeper, new ServiceCatalog(client, keeper), channels, Posture.SILENT, unverified);
     }
 
     /** The API session. Opened when first needed. */

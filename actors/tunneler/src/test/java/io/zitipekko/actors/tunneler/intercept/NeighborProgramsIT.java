@@ -40,6 +40,10 @@ final class NeighborProgramsIT {
             cd /run/unpacked
             for folder in usr etc; do [ ! -d $folder ] || cp -a --remove-destination $folder /; done
             for folder in bin sbin lib; do [ ! -d $folder ] || cp -a --remove-destination $folder /usr; done
+            # Only an installation makes these links.
+            for link in iptables iptables-save iptables-restore ip6tables ip6tables-save ip6tables-restore; do
+              [ -e /usr/sbin/$link ] || [ ! -e /usr/sbin/xtables-nft-multi ] || ln -s xtables-nft-multi /usr/sbin/$link
+            done
             ldconfig
             """;
 
