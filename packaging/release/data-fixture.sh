@@ -3,7 +3,7 @@
 #
 #   packaging/release/data-fixture.sh [LAUNCHER]      default: the build of this checkout
 #
-# The folder has every entity type that ReleasedDataFoldersTest does not excuse, a snapshot, log entries after it, a host and an open circuit.
+# The folder has every entity type that ReleasedDataFoldersTest does not excuse, a snapshot, log entries after it, a host, an open circuit and a history.
 # It holds no private key; its passwords and tokens belong to a network that is deleted when this script exits.
 # That test also demands a line "# Stores:" for each type that no release has yet. Uses PORT_BASE and the next 6 ports.
 set -euo pipefail
@@ -59,6 +59,7 @@ for n in 1 2; do
   "$ziti" pki create node --pki-root pki --name ctrl$n --dns localhost --spiffe-id spiffe://fixture/controller/ctrl$n >/dev/null
   "$ziti" create config controller --name ctrl$n --address localhost:$((base + 2 * n - 2)) \
     --cluster-address 127.0.0.1:$((base + 2 * n - 1)) -o ctrl$n.yml >/dev/null
+  printf '\nhistory:\n  enabled: true\n' >>ctrl$n.yml
   start ctrl$n "$ziti" controller run ctrl$n.yml
 done
 for n in 1 2; do await "ctrl$n starts" grep -E 'waits|waiting' ctrl$n.log; done

@@ -16,10 +16,16 @@ import io.zitipekko.actors.controller.fabric.peer.TerminatorUpdate;
 import io.zitipekko.actors.controller.fabric.terminator.DialCosts;
 import io.zitipekko.actors.controller.fabric.terminator.QuiescedRouters;
 import io.zitipekko.actors.controller.fabric.terminator.SoftTerminators;
+import io.zitipekko.actors.controller.history.HistoryQueryBuilder;
+import io.zitipekko.actors.controller.history.HistoryRecord;
+import io.zitipekko.actors.controller.history.HistoryRecord.Kind;
+import io.zitipekko.actors.controller.history.HistoryRecord.Result;
+import io.zitipekko.actors.controller.history.store.RecordedHistory;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.raft.RaftSettings;
 import io.zitipekko.actors.controller.raft.ReplicatedModel;
 import io.zitipekko.actors.controller.raft.entry.ModelCodec;
+import io.zitipekko.actors.controller.settings.HistorySettings;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.EntityType;
@@ -97,6 +103,8 @@ class ReleasedDataFoldersTest {
      */
     private static final Set<String> EXCUSED = Set.of("strict-modes");
 
+    private static final Set<String> WITHOUT_HISTORY = Set.of("0.1.0", "0.2.0");
+
     @TempDir
     Path data;
 
@@ -131,6 +139,9 @@ class ReleasedDataFoldersTest {
             assertPolicies(view);
             assertRouters(view);
             assertHostsAndCircuits(model);
+            if (!WITHOUT_HISTORY.contains(release)) {
+                assertHistory(view);
+            }
 
             Service web = service(view, "web");
             Change renaming =
@@ -288,6 +299,42 @@ class ReleasedDataFoldersTest {
                 .containsExactly(
                         tuple(web, identity(model.view(), "server").id().value()));
         assertThat(circuits.all()).extracting(circuit -> circuit.service()).containsExactly(web);
+    }
+
+    private void assertHistory(ModelView view) {
+        RecordedHistory history = RecordedHistory.start(
+                new HistorySettings(
+                        Optional.of(true),
+                        data.resolve(HistorySettings.FOLDER),
+                        HistorySettings.DEFAULT_AGE,
+                        HistorySettings.DEFAULT_SIZE),
+                new EventBus(),
+                () -> view,
+                InstantSource.fixed(service(view, "after-snapshot").meta().updatedAt()));
+        List<HistoryRecord> records = history.query(
+                        HistoryQueryBuilder.builder().build())
+                .toCompletableFuture()
+                .join()
+                .records();
+        history.close().toCompletableFuture().join();
+
+        assertThat(records)
+                .extracting(
+                        HistoryRecord::kind,
+                        HistoryRecord::result,
+                        record -> record.person().name(),
+                        record -> record.service().name())
+                .contains(
+                        tuple(Kind.LOGIN, Result.OK, "carol", ""),
+                        tuple(Kind.REQUEST, Result.REFUSED, "carol", "database"),
+                        tuple(Kind.GRANT, Result.OK, "carol", "database"),
+                        tuple(Kind.CHANGE, Result.OK, "", "after-snapshot"));
+        assertThat(records).filteredOn(record -> record.duration() != null).anySatisfy(ended -> {
+            assertThat(ended.kind()).isEqualTo(Kind.CONNECTION);
+            assertThat(ended.device().name()).isEqualTo("server");
+            assertThat(ended.allowedBy()).extracting(HistoryRecord.Permit::name).containsExactly("dial");
+            assertThat(ended.connectionId()).hasSize(36);
+        });
     }
 
     private static Service service(ModelView view, String name) {
