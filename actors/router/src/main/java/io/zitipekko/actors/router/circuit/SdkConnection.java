@@ -47,6 +47,7 @@ public final class SdkConnection implements LocalSide, SdkEnd {
 
     private final Map<Integer, Message> traces = new ConcurrentHashMap<>();
     private volatile CircuitEnd end;
+    private volatile boolean held;
 
     /** @param onGone called once with this object when the connection id is free again */
     @SuppressWarnings("NullAway.Init")
@@ -60,6 +61,18 @@ public final class SdkConnection implements LocalSide, SdkEnd {
     @Override
     public void attached(CircuitEnd attachedEnd) {
         this.end = attachedEnd;
+    }
+
+    /** Delivers nothing until the SDK has sent data or the circuit has ended. Call it before the circuit starts. */
+    public void holdUntilSdkSends() {
+        held = true;
+    }
+
+    private void release() {
+        if (held) {
+            held = false;
+            onReadable();
+        }
     }
 
     // ---- messages from the SDK
@@ -80,6 +93,7 @@ public final class SdkConnection implements LocalSide, SdkEnd {
     }
 
     private void data(Message message) {
+        release();
         if (!message.body().isEmpty()) {
             int before = writableCount.get();
             if (end.send(message.body(), SdkMessages.payloadHeaders(message)) == CircuitEnd.SendResult.FULL) {
@@ -170,7 +184,9 @@ public final class SdkConnection implements LocalSide, SdkEnd {
 
     @Override
     public void onReadable() {
-        end.drain(this::deliver);
+        if (!held) {
+            end.drain(this::deliver);
+        }
     }
 
     private boolean deliver(Delivery delivery) {
@@ -210,6 +226,11 @@ public final class SdkConnection implements LocalSide, SdkEnd {
     }
 
     // ---- closing
+
+    @Override
+    public void onEnded(CircuitClosed how) {
+        release();
+    }
 
     @Override
     public void onChannelClosed() {

@@ -99,11 +99,13 @@ final class EdgeWorld implements AutoCloseable {
 
     /** A bound host that asks for no connection ids, like older SDKs. */
     TestSdk hostThatChoosesIds() {
+        return hostThatChoosesIds(Headers.builder());
+    }
+
+    TestSdk hostThatChoosesIds(Headers.Builder more) {
         TestSdk host = host();
         host.request(Message.of(
-                EdgeContentType.BIND,
-                Headers.builder().int32(EdgeHeader.CONN_ID, 1).build(),
-                bindToken()));
+                EdgeContentType.BIND, more.int32(EdgeHeader.CONN_ID, 1).build(), bindToken()));
         await().atMost(TestSdk.SOON).until(() -> !controllers.terminators().isEmpty());
         return host;
     }

@@ -446,6 +446,53 @@ final class HostingTest extends EdgeTestBase {
         assertThat(host.next(42).bodyText()).isEqualTo("still open");
     }
 
+    @Test
+    void anEncryptingHostThatChoosesIdsGetsNoDataBeforeItsOwnStreamHeader() {
+        TestSdk host = world.hostThatChoosesIds(withKey());
+        connectTo(host, withKey()).data(1, ByteString.fromString("the dialer's header"));
+        await().during(Duration.ofMillis(300)).atMost(TestSdk.SOON).until(() -> host.isSilent(42));
+
+        host.data(42, ByteString.fromString("the host's header"));
+
+        assertThat(host.next(42).bodyText()).isEqualTo("the dialer's header");
+    }
+
+    @Test
+    void aHostThatNeverSendsItsStreamHeaderStillGetsTheClose() {
+        TestSdk host = world.hostThatChoosesIds(withKey());
+        TestSdk client = connectTo(host, withKey());
+
+        client.data(1, ByteString.fromString("the dialer's header"));
+        client.stateClosed(1);
+
+        assertThat(host.next(42).bodyText()).isEqualTo("the dialer's header");
+        assertThat(host.next(42).contentType()).isEqualTo(EdgeContentType.STATE_CLOSED);
+    }
+
+    @Test
+    void aHostWithAKeyNeedSendNoStreamHeaderToADialerWithoutOne() {
+        TestSdk host = world.hostThatChoosesIds(withKey());
+
+        connectTo(host, Headers.builder()).data(1, ByteString.fromString("plain"));
+
+        assertThat(host.next(42).bodyText()).isEqualTo("plain");
+    }
+
+    private static Headers.Builder withKey() {
+        return Headers.builder().bytes(EdgeHeader.PUBLIC_KEY, new byte[32]);
+    }
+
+    /** Returns a client whose connection 1 is the host's connection 42. */
+    private TestSdk connectTo(TestSdk host, Headers.Builder more) {
+        host.onDial(dial -> {
+            var unused = accept(host, dial, 42);
+        });
+        TestSdk client = world.client();
+        Message answer = client.request(TestSdk.connectMessage(1, world.dialToken(), more.build()));
+        assertThat(answer.contentType()).isEqualTo(EdgeContentType.STATE_CONNECTED);
+        return client;
+    }
+
     /** Returns the router's reply to the acceptance. */
     private static CompletableFuture<Message> accept(TestSdk host, Message dial, int child) {
         CompletableFuture<Message> reply = new CompletableFuture<>();

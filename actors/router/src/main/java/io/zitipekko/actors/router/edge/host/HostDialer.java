@@ -200,6 +200,11 @@ public final class HostDialer implements EgressDialer {
             return new Opened(relay, null);
         }
         SdkConnection local = new SdkConnection(child, channel, gone -> connection.release(child, gone));
+        if (!t.routerProvidedIds() && t.publicKey() != null && dial.peerData().has(EdgeHeader.PUBLIC_KEY)) {
+            // OpenZiti's Java SDK drops data that follows the start signal closely. Its stream header shows that it is
+            // ready.
+            local.holdUntilSdkSends();
+        }
         CircuitEnd end = ends.egress(
                 dial.circuit(), dial.address(), connection.settings().xgress(), TRACE_TYPE, local);
         end.start();
