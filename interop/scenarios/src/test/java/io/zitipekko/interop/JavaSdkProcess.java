@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** A JVM of its own with OpenZiti's Java SDK as its authors ship it, running the driver of {@code interop/java-sdk-driver}. */
 final class JavaSdkProcess implements AutoCloseable {
@@ -71,10 +72,13 @@ final class JavaSdkProcess implements AutoCloseable {
 
     /** Waits for so many lines that start so. */
     List<String> awaitLines(String prefix, int count, Duration patience) {
-        await("'" + prefix + "' from the Java SDK")
-                .atMost(patience)
-                .pollInterval(Duration.ofMillis(50))
-                .until(() -> lines(prefix).size() >= count || !process.isAlive());
+        try {
+            await().atMost(patience)
+                    .pollInterval(Duration.ofMillis(50))
+                    .until(() -> lines(prefix).size() >= count || !process.isAlive());
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("the Java SDK printed too few lines '" + prefix + "'; it said:\n" + output(), e);
+        }
         if (!process.isAlive()) {
             awaitRest();
         }

@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -63,8 +64,15 @@ final class OurSdk implements AutoCloseable {
                 return ByteString.fromArrayUnsafe(chunk);
             });
             AtomicLong bytesBack = new AtomicLong();
-            Pair<CompletionStage<OutgoingConnection>, CompletionStage<MessageDigest>> run = data.viaMat(
-                            ziti.outgoingConnection(service), Keep.right())
+            CompletableFuture<Boolean> ready = new CompletableFuture<>();
+            if (!service.equals(SharedNetwork.OPEN)) {
+                ready.complete(true);
+            }
+            Pair<CompletionStage<OutgoingConnection>, CompletionStage<MessageDigest>> run = Source.completionStage(
+                            ready)
+                    .flatMapConcat(greeted -> data)
+                    .viaMat(ziti.outgoingConnection(service), Keep.right())
+                    .map(part -> ready.complete(true) ? part.drop(1) : part)
                     .toMat(
                             Sink.fold(sha256(), (digest, part) -> {
                                 bytesBack.addAndGet(part.size());

@@ -26,7 +26,7 @@ final class SharedNetwork implements ExtensionContext.Store.CloseableResource, A
     /** Hosted by the Java SDK, encrypted from end to end. */
     static final String SECRET = "secret";
 
-    /** Hosted by the Java SDK, not encrypted. */
+    /** Hosted by the Java SDK, not encrypted. Clients wait for one byte from the host; the driver says why. */
     static final String OPEN = "open";
 
     /** Hosted by our SDK, encrypted from end to end. */

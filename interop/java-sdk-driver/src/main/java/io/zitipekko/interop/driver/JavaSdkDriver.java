@@ -49,6 +49,12 @@ public final class JavaSdkDriver {
 
     private static final int WRITE_CHUNK = 32 * 1024;
 
+    /**
+     * The service without encryption. Its host sends one byte first and its clients wait for it, because the SDK drops data
+     * that arrives while it accepts.
+     */
+    private static final String GREETING_SERVICE = "open";
+
     private JavaSdkDriver() {}
 
     public static void main(String[] args) throws Exception {
@@ -123,6 +129,9 @@ public final class JavaSdkDriver {
                     try {
                         AsynchronousSocketChannel connection = server.accept().get();
                         threads.submit(() -> {
+                            if (service.equals(GREETING_SERVICE)) {
+                                connection.write(ByteBuffer.allocate(1)).get();
+                            }
                             echo(connection);
                             return null;
                         });
@@ -186,9 +195,17 @@ public final class JavaSdkDriver {
         System.out.printf("@exchanged %d connections, %d bytes each way each, %.2f s%n", connections, bytes, seconds);
     }
 
-    private static String exchange(ZitiContext context, String service, long bytes, int seed) throws Exception {
+    private static ZitiConnection connect(ZitiContext context, String service) throws Exception {
         ZitiConnection connection = context.dial(service);
         connection.setTimeout(120_000);
+        if (service.equals(GREETING_SERVICE) && connection.getInputStream().read() < 0) {
+            throw new IllegalStateException("the stream ended before the host's greeting");
+        }
+        return connection;
+    }
+
+    private static String exchange(ZitiContext context, String service, long bytes, int seed) throws Exception {
+        ZitiConnection connection = connect(context, service);
         MessageDigest sent = MessageDigest.getInstance("SHA-256");
         MessageDigest received = MessageDigest.getInstance("SHA-256");
         Thread writer = new Thread(() -> {
@@ -233,8 +250,7 @@ public final class JavaSdkDriver {
 
     private static void talk(ZitiContext context, String service, String text) throws Exception {
         await(context, service);
-        ZitiConnection connection = context.dial(service);
-        connection.setTimeout(120_000);
+        ZitiConnection connection = connect(context, service);
         byte[] said = text.getBytes(StandardCharsets.UTF_8);
         OutputStream out = connection.getOutputStream();
         InputStream in = connection.getInputStream();
