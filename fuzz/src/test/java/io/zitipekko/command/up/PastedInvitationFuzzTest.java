@@ -19,6 +19,7 @@ class PastedInvitationFuzzTest {
                         "ziti-pekko up " + token + " --address '[::1]:1280'",
                         "> " + token.substring(0, 30) + "\\\r\n> " + token.substring(30) + "\n\nRegards",
                         token(header, "{\"em\":[],\"sub\":1,\"exp\":\"x\"}"),
+                        token(header, "{}") + " --addres s'",
                         token(header, "null"),
                         token("null", "{}"),
                         token("{\"alg\":null}", "{}"),

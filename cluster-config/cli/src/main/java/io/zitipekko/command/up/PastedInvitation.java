@@ -22,7 +22,10 @@ record PastedInvitation(String jwt, JWTClaimsSet claims, Optional<String> addres
     private static final String START = "eyJ";
 
     private static final Pattern ADDRESS = Pattern.compile("--address[=\\s>]++['\"]?([\\w.:\\[\\]-]++)");
-    private static final Pattern END = Pattern.compile("--address|\\n[\\s>&&[^\\n]]*+\\n");
+    /** The flag, unless a token's characters alone surround it, or a blank line. */
+    private static final Pattern END =
+            Pattern.compile("(?<![\\w.-])--address|--address(?=[^\\w.-])|\\n[\\s>&&[^\\n]]*+\\n");
+
     private static final Pattern JWT = Pattern.compile("[\\w-]++\\.[\\w-]++\\.[\\w-]++");
 
     /** Whether an argument is a token, or a part of one, rather than the name of a file. */
