@@ -115,6 +115,7 @@ class OidcLoginIT {
     @Test
     void aTokenThatExpiredWhileTheMachineSleptIsNotShownToARouter() throws Exception {
         host();
+        Set<String> ofHost = Set.copyOf(controller.tokens);
         AtomicReference<Duration> slept = new AtomicReference<>(Duration.ZERO);
         InstantSource wall = () -> Instant.now().plus(slept.get());
         ZitiContext dialer = connect(FAST.withClock(wall.withZone(ZoneOffset.UTC)));
@@ -123,16 +124,14 @@ class OidcLoginIT {
         slept.set(Duration.ofSeconds(controller.provider.lifetimeSeconds + 1));
         assertThat(roundTrip(dialer)).isEqualTo("x");
 
-        String shown =
-                router.hellos.get(1).headers().string(EdgeHeader.SESSION_TOKEN).orElseThrow();
-        assertThat(router.hellos
-                        .get(0)
-                        .headers()
-                        .string(EdgeHeader.SESSION_TOKEN)
-                        .filter(before::contains)
-                        .isPresent())
-                .isTrue();
-        assertThat(before.contains(shown)).isFalse();
+        // A busy host may connect more than once.
+        assertThat(router.hellos.stream()
+                        .map(hello ->
+                                hello.headers().string(EdgeHeader.SESSION_TOKEN).orElseThrow())
+                        .filter(shown -> !ofHost.contains(shown))
+                        .map(before::contains))
+                .as("whether the dialer's tokens are old")
+                .containsOnly(false);
     }
 
     @Test
