@@ -124,6 +124,13 @@ class OidcLoginIT {
         slept.set(Duration.ofSeconds(controller.provider.lifetimeSeconds + 1));
         assertThat(roundTrip(dialer)).isEqualTo("x");
 
+        assertThat(router.hellos
+                        .get(0)
+                        .headers()
+                        .string(EdgeHeader.SESSION_TOKEN)
+                        .filter(before::contains)
+                        .isPresent())
+                .isTrue();
         // A busy host may connect more than once.
         assertThat(router.hellos.stream()
                         .map(hello ->

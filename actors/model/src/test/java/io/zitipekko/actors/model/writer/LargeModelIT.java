@@ -3,7 +3,6 @@ package io.zitipekko.actors.model.writer;
 import static io.zitipekko.actors.model.Samples.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelException;
@@ -13,10 +12,10 @@ import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Identities;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The writer's limits and speed, with as many entities as it takes to see them. */
 class LargeModelIT {
@@ -27,6 +26,7 @@ class LargeModelIT {
     }
 
     @Test
+    @Timeout(30)
     void deletesAtOnceWhomLargePoliciesName() {
         List<String> everybody =
                 IntStream.range(0, 10_000).mapToObj(i -> "@i" + i).toList();
@@ -35,11 +35,9 @@ class LargeModelIT {
             commit(put(servicePolicy("p" + i, PolicyType.DIAL, Semantic.ANY_OF, everybody, List.of("#all"))));
         }
 
-        assertTimeout(Duration.ofSeconds(30), () -> {
-            for (int i = 0; i < 10; i++) {
-                commit(delete(Identities.TYPE, "i" + i));
-            }
-        });
+        for (int i = 0; i < 10; i++) {
+            commit(delete(Identities.TYPE, "i" + i));
+        }
 
         assertThat(model.view().policies().selectedIdentities(new ServicePolicyId("p5")))
                 .hasSize(9_990);
