@@ -23,6 +23,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CircuitAdoptionIT {
     private static final int MANY = 300;
@@ -131,6 +133,19 @@ class CircuitAdoptionIT {
         await().until(() -> two.directory().circuits().isEmpty()
                 && one.directory().circuits().isEmpty());
         assertThat(ingress.circuits()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, -60})
+    void theOthersLearnTheNewPathAlthoughTheOwnersClockStandsStillOrIsSetBack(int seconds) {
+        CircuitId id = new CircuitId(dialOverOne());
+        link("l2");
+        one.clock.setForward(Duration.ofSeconds(seconds));
+
+        ingress.fault(FaultSubject.LINK_FAULT, "l1");
+
+        await().untilAsserted(() ->
+                assertThat(two.directory().circuit(id).orElseThrow().links()).containsExactly(new LinkId("l2")));
     }
 
     @Test

@@ -250,13 +250,20 @@ final class OpenCircuit extends AbstractBehavior<CircuitActor.Command> {
         next = null;
         rerouteUntil = null;
         failures = 0;
-        status = status.withNodes(path.nodes()).withLinks(path.links()).withUpdatedAt(state.now());
+        status = status.withNodes(path.nodes()).withLinks(path.links()).withUpdatedAt(timeOfChange());
         state.circuits().moved(entry, status, plan);
         LogLine.debug(LOG)
                 .about(this::addFieldsTo)
                 .log("circuit {} rerouted over routers {}", status.id(), status.nodes());
         state.events().publish(CircuitEvents.of(state.now(), "pathUpdated", status, dial, plan));
         return this;
+    }
+
+    /** Other controllers ignore a change that is not later than the last, in milliseconds. A clock can be set back. */
+    private Instant timeOfChange() {
+        Instant earliest = status.updatedAt().plusMillis(1);
+        Instant now = state.now();
+        return now.isBefore(earliest) ? earliest : now;
     }
 
     private Behavior<CircuitActor.Command> endClosed(CircuitActor.EndClosed closed) {
