@@ -8,12 +8,18 @@ import java.util.regex.Pattern;
 /** Reads durations of node files and configs: {@code 1h30m}, {@code 1.5s}, {@code 5000ms}, {@code 0} (protocol/07 section 1). */
 public final class GoDuration {
     private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|ms|s|m|h)");
+    /** BigDecimal needs quadratic time for a long number. The longest duration has 25 characters. */
+    private static final int MAX_LENGTH = 100;
 
     private GoDuration() {}
 
     /** @throws IllegalArgumentException when the text is no duration */
     public static Duration parse(String text) {
         String rest = text.strip();
+        if (rest.length() > MAX_LENGTH) {
+            throw new IllegalArgumentException("'" + rest.substring(0, 20) + "...' (expected: a duration of at most "
+                    + MAX_LENGTH + " characters, such as 1m30s)");
+        }
         boolean negative = rest.startsWith("-");
         if (negative || rest.startsWith("+")) {
             rest = rest.substring(1);
@@ -24,7 +30,7 @@ public final class GoDuration {
         Matcher part = PART.matcher(rest);
         BigDecimal nanos = BigDecimal.ZERO;
         int end = 0;
-        while (part.find() && part.start() == end) {
+        while (part.region(end, rest.length()).lookingAt()) {
             nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(nanos(part.group(2)))));
             end = part.end();
         }

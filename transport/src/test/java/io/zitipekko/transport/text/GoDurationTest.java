@@ -38,6 +38,15 @@ final class GoDurationTest {
     }
 
     @Test
+    void aTextOfMoreThanAHundredCharactersIsRefusedUnread() {
+        assertThat(GoDuration.parse("0".repeat(98) + "1s")).isEqualTo(Duration.ofSeconds(1));
+        assertThatThrownBy(() -> GoDuration.parse("0".repeat(99) + "1s"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage(
+                        "'00000000000000000000...' (expected: a duration of at most 100 characters, such as 1m30s)");
+    }
+
+    @Test
     void theLongestDurationThatFitsIsNotRefused() {
         assertThat(GoDuration.parse("2562047h")).isEqualTo(Duration.ofHours(2_562_047));
     }
