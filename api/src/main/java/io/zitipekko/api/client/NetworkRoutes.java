@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
-import io.zitipekko.actors.model.type.SsoProviders;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.entity.ControllerJson;
 import io.zitipekko.api.entity.Lists;
 import io.zitipekko.api.entity.Shapes;

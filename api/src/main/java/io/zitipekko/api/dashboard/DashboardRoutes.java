@@ -4,7 +4,7 @@ import io.zitipekko.actors.controller.diagnosis.Diagnosis;
 import io.zitipekko.actors.controller.fabric.FabricDirectory;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Service;
-import io.zitipekko.actors.model.type.AccessRequests;
+import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;

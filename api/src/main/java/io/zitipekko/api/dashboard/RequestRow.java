@@ -2,7 +2,7 @@ package io.zitipekko.api.dashboard;
 
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.AccessRequest;
-import io.zitipekko.actors.model.type.AccessRequests;
+import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.RequestContext;

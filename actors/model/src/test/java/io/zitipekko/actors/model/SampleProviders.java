@@ -4,7 +4,7 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.entity.SsoProviderBuilder;
 import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.type.AuthPolicies;
-import io.zitipekko.actors.model.type.SsoProviders;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import java.util.List;
 
 /** SSO providers for tests. */

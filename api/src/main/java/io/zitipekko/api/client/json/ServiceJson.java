@@ -17,7 +17,7 @@ import io.zitipekko.actors.model.policy.AutoVerification;
 import io.zitipekko.actors.model.policy.PolicyIndex;
 import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Configs;
-import io.zitipekko.actors.model.type.OwnEnds;
+import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.api.entity.Links;
 import io.zitipekko.api.entity.Shapes;
 import io.zitipekko.api.http.Json;

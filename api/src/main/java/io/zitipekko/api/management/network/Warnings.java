@@ -5,8 +5,8 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.People;
-import io.zitipekko.actors.model.type.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.People;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.util.Collection;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.zitipekko.api.management.router;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.id.ConfigId;
-import io.zitipekko.actors.model.type.AllowedNames;
+import io.zitipekko.actors.model.type.trust.AllowedNames;
 import io.zitipekko.api.management.entity.Fields;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.id.RouterId;
-import io.zitipekko.actors.model.type.RouterExclusions;
+import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.api.entity.Lists;
 import io.zitipekko.api.http.ApiHandler;
 import io.zitipekko.api.http.ApiRoutes;

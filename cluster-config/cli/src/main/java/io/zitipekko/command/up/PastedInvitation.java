@@ -2,7 +2,7 @@ package io.zitipekko.command.up;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.transport.text.PastedToken;
 import java.text.ParseException;

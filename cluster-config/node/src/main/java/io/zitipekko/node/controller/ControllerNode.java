@@ -13,7 +13,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.SsoProviders;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.ControllerApi;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;

@@ -9,7 +9,7 @@ import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.Grants;
+import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.io.IOException;
 import java.nio.file.Files;

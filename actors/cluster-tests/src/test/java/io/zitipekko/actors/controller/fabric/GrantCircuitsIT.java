@@ -9,7 +9,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.Grants;
+import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.control.ControlContentType;

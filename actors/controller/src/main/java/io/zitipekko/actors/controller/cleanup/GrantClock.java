@@ -4,7 +4,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.id.GrantId;
-import io.zitipekko.actors.model.type.Grants;
+import io.zitipekko.actors.model.type.access.Grants;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;

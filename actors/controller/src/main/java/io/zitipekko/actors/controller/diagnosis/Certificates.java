@@ -13,7 +13,7 @@ import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.JobIdentities;
+import io.zitipekko.actors.model.type.access.JobIdentities;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.InvalidIdentityException;
 import io.zitipekko.transport.identity.ServerChain;

@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.directory;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.type.Controllers;
-import io.zitipekko.actors.model.type.RetiredKeys;
+import io.zitipekko.actors.model.type.trust.RetiredKeys;
 import io.zitipekko.actors.token.SigningKeys;
 import io.zitipekko.actors.token.TrustedKeys;
 import io.zitipekko.transport.identity.Fingerprint;

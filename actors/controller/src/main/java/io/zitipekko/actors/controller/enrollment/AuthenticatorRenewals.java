@@ -11,7 +11,7 @@ import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.type.Authenticators;
-import io.zitipekko.actors.model.type.JobIdentities;
+import io.zitipekko.actors.model.type.access.JobIdentities;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.InvalidIdentityException;

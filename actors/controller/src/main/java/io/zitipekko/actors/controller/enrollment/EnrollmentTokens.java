@@ -4,7 +4,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.Devices;
+import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.transport.identity.RootPins;
 import java.security.cert.X509Certificate;

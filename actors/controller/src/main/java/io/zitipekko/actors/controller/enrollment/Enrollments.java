@@ -29,7 +29,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Orphans;
-import io.zitipekko.actors.model.type.OwnEnds;
+import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import java.time.Instant;
 import java.time.InstantSource;

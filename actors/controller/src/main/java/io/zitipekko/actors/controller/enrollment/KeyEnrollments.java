@@ -19,7 +19,7 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EnrollmentKeys;
 import io.zitipekko.actors.model.type.Ephemeral;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.OwnEnds;
+import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.transport.retry.Backoff;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -22,7 +22,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.SsoProviders;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.transport.text.Cause;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.zitipekko.actors.model.type.ApiSessionCertificates;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.LoginPeriods;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.time.Instant;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.LoginPeriods;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PeerIdentity;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;

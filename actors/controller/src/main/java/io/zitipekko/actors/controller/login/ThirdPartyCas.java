@@ -4,7 +4,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.id.CaId;
 import io.zitipekko.actors.model.type.Cas;
-import io.zitipekko.actors.model.type.RetiredKeys;
+import io.zitipekko.actors.model.type.trust.RetiredKeys;
 import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.identity.Retirements;
 import io.zitipekko.transport.identity.TrustAnchors;

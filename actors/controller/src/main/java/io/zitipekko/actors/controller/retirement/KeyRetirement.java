@@ -15,7 +15,7 @@ import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.RetiredKeys;
+import io.zitipekko.actors.model.type.trust.RetiredKeys;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.trust.Descent;
 import java.security.cert.X509Certificate;

@@ -16,7 +16,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.type.RouterExclusions;
+import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.CapabilityLevel;

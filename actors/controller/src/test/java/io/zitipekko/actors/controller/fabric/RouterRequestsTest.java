@@ -15,7 +15,7 @@ import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.type.RouterExclusions;
+import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.transport.channel.Channel;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.Headers;

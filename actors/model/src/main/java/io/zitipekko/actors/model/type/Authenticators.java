@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Authenticator;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.AuthenticatorId;
+import io.zitipekko.actors.model.type.trust.RetiredKeys;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -11,6 +11,7 @@ import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.ExternalIdClaim;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.CaId;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

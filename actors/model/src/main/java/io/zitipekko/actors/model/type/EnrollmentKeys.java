@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
 import io.zitipekko.actors.model.entity.EnrollmentKey;
 import io.zitipekko.actors.model.id.EnrollmentKeyId;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

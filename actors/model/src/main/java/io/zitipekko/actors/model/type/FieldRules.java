@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks of single fields that several entity types share (protocol/06 sections 3 and 5.1). */
-final class FieldRules {
+public final class FieldRules {
     /** OpenZiti has no limit. Enrollments make names of several others. */
     static final int MAX_NAME_LENGTH = 1024;
 
@@ -19,32 +19,32 @@ final class FieldRules {
 
     private FieldRules() {}
 
-    static List<String> optional(@Nullable String value) {
+    public static List<String> optional(@Nullable String value) {
         return value == null || value.isEmpty() ? List.of() : List.of(value);
     }
 
-    static void name(@Nullable String name) {
+    public static void name(@Nullable String name) {
         if (name == null || name.isBlank() || name.length() > MAX_NAME_LENGTH) {
             throw invalid("name", name, "expected 1 to " + MAX_NAME_LENGTH + " characters, not blank");
         }
     }
 
     /** For a provider's text, which may be missing. */
-    static void bounded(String field, @Nullable String value) {
+    public static void bounded(String field, @Nullable String value) {
         if (value != null && value.length() > MAX_NAME_LENGTH) {
             throw invalid(field, shortened(value, 40) + "...", "expected up to " + MAX_NAME_LENGTH + " characters");
         }
     }
 
     /** The start of a text, without half a surrogate pair. */
-    static String shortened(String text, int length) {
+    public static String shortened(String text, int length) {
         return text.length() <= length
                 ? text
                 : text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
     }
 
     /** The wanted name if it is free, or else with a suffix: a digit, and at last the id. */
-    static String free(String wanted, EntityId id, Predicate<String> taken) {
+    public static String free(String wanted, EntityId id, Predicate<String> taken) {
         return IntStream.rangeClosed(1, 9)
                 .mapToObj(n -> n == 1 ? wanted : wanted + "-" + n)
                 .filter(taken.negate())
@@ -75,7 +75,7 @@ final class FieldRules {
     }
 
     /** Role attributes are plain words. A leading {@code #} or {@code @} marks a role expression in a policy. */
-    static void attributes(String field, Collection<String> attributes) {
+    public static void attributes(String field, Collection<String> attributes) {
         for (String attribute : attributes) {
             if (attribute.isBlank() || attribute.startsWith("#") || attribute.startsWith("@")) {
                 throw invalid(field, attribute, "expected a non-blank string that does not start with '#' or '@'");
@@ -83,7 +83,7 @@ final class FieldRules {
         }
     }
 
-    static ModelException invalid(String field, @Nullable Object value, String expected) {
+    public static ModelException invalid(String field, @Nullable Object value, String expected) {
         return new ModelException(Kind.INVALID, field + " '" + value + "': " + expected, field, value);
     }
 }

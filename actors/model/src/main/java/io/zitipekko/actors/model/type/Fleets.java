@@ -5,6 +5,7 @@ import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.EntityType.Key;
 import io.zitipekko.actors.model.entity.Fleet;
 import io.zitipekko.actors.model.id.FleetId;
+import io.zitipekko.actors.model.type.trust.AllowedNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

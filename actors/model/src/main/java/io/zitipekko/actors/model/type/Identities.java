@@ -17,6 +17,8 @@ import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -165,7 +167,7 @@ public final class Identities {
      * The deletion of very many sessions takes a moment after the identity is disabled. They have no rights in the
      * meantime and must not get them back.
      */
-    static void checkEndedBeforeEnabled(Identity identity, Identity after, Entities entities) {
+    public static void checkEndedBeforeEnabled(Identity identity, Identity after, Entities entities) {
         Instant disabledAt = identity.disabledAt();
         if (disabledAt != null
                 && after.disabledAt() == null

@@ -7,18 +7,20 @@ import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The roles by which policies select a person. */
-final class PersonRoles {
+public final class PersonRoles {
 
     private static final String START = "#" + ReservedAttributes.PERSON;
 
     private PersonRoles() {}
 
     /** The ids of the people in a list of roles. They need not exist, because earlier releases allowed any attribute. */
-    static List<String> ids(List<String> roles) {
+    public static List<String> ids(List<String> roles) {
         return roles.stream()
                 .filter(role -> role.startsWith(START))
                 .map(role -> role.substring(START.length()))
@@ -26,7 +28,7 @@ final class PersonRoles {
     }
 
     /** Removes a person who is being deleted from all policies. */
-    static List<Change> removal(PersonId person, Entities entities) {
+    public static List<Change> removal(PersonId person, Entities entities) {
         List<Change> changes = new ArrayList<>();
         for (ServicePolicy policy : entities.findAll(ServicePolicies.TYPE, ServicePolicies.BY_PERSON, person)) {
             List<String> rest = without(policy.identityRoles(), policy.semantic(), person);

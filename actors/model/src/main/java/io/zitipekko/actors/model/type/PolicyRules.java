@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Rules that all three types of policies share. */
-final class PolicyRules {
+public final class PolicyRules {
     private PolicyRules() {}
 
     static void check(@Nullable String name, @Nullable Semantic semantic) {
@@ -27,7 +27,7 @@ final class PolicyRules {
     /**
      * Checks that {@code roles} is a list of role expressions. The references check whether the named entities exist.
      */
-    static void checkRoles(String field, List<String> roles) {
+    public static void checkRoles(String field, List<String> roles) {
         for (String role : roles) {
             RoleExpression expression;
             try {
@@ -57,7 +57,7 @@ final class PolicyRules {
     }
 
     /** Checks that {@code roles} name no fabric-only service. */
-    static void checkServices(List<String> roles, Entities entities) {
+    public static void checkServices(List<String> roles, Entities entities) {
         for (String id : ids(roles)) {
             if (entities.get(Services.TYPE, new ServiceId(id))
                     .filter(Service::fabricOnly)
@@ -68,7 +68,7 @@ final class PolicyRules {
     }
 
     /** The ids in {@code roles}. */
-    static List<String> ids(List<String> roles) {
+    public static List<String> ids(List<String> roles) {
         return roles.stream()
                 .filter(role -> role.startsWith("@"))
                 .map(role -> role.substring(1))
@@ -76,7 +76,7 @@ final class PolicyRules {
                 .toList();
     }
 
-    static List<String> without(List<String> roles, EntityId id) {
+    public static List<String> without(List<String> roles, EntityId id) {
         return roles.stream().filter(role -> !role.equals("@" + id.value())).toList();
     }
 }

@@ -16,6 +16,7 @@ import io.zitipekko.actors.model.entity.PostureCheck.SingleProcess;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.posture.VersionRange;
+import io.zitipekko.actors.model.type.access.GrantPolicies;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -9,6 +9,8 @@ import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
+import io.zitipekko.actors.model.type.access.GrantPolicies;
+import io.zitipekko.actors.model.type.access.Grants;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.ConfigId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.access.GrantPolicies;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -10,7 +10,7 @@ import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.JoinRule;
 import io.zitipekko.actors.model.entity.JoinRule.Preset;
 import io.zitipekko.actors.model.type.Controllers;
-import io.zitipekko.actors.model.type.JoinRules;
+import io.zitipekko.actors.model.type.access.JoinRules;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.zitipekko.command.edge.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.zitipekko.actors.model.type.ReservedAttributes;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;

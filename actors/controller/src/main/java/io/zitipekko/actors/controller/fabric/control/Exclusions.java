@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
 import io.zitipekko.actors.model.Model;
 import io.zitipekko.actors.model.Proposal;
-import io.zitipekko.actors.model.type.RouterExclusions;
+import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.CapabilityLevel;

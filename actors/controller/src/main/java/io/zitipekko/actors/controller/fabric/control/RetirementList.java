@@ -1,8 +1,8 @@
 package io.zitipekko.actors.controller.fabric.control;
 
 import io.zitipekko.actors.controller.fabric.router.ConnectedRouter;
-import io.zitipekko.actors.model.type.RetiredKeys;
-import io.zitipekko.actors.model.type.RetiredRouters;
+import io.zitipekko.actors.model.type.trust.RetiredKeys;
+import io.zitipekko.actors.model.type.trust.RetiredRouters;
 import io.zitipekko.transport.channel.Lane;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.message.CapabilityLevel;

@@ -3,7 +3,7 @@ package io.zitipekko.actors.controller.fabric.control;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.EdgeRouters;
-import io.zitipekko.actors.model.type.RouterExclusions;
+import io.zitipekko.actors.model.type.trust.RouterExclusions;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import io.zitipekko.actors.model.entity.Ca;
 import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.actors.model.type.Cas;
 import io.zitipekko.actors.model.type.Controllers;
-import io.zitipekko.actors.model.type.RetiredKeys;
+import io.zitipekko.actors.model.type.trust.RetiredKeys;
 import io.zitipekko.transport.control.proto.edge.DataState;
 import io.zitipekko.transport.control.proto.edge.DataState.PublicKey.Format;
 import io.zitipekko.transport.control.proto.edge.DataState.PublicKey.Usage;

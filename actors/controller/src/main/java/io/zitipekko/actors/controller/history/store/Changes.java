@@ -7,7 +7,7 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Revocation;
 import io.zitipekko.actors.model.entity.ServicePolicy;
-import io.zitipekko.actors.model.type.Grants;
+import io.zitipekko.actors.model.type.access.Grants;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;

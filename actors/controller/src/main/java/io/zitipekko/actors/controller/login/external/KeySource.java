@@ -4,7 +4,7 @@ import io.zitipekko.actors.model.EntityType.Place;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.JoinRule;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
-import io.zitipekko.actors.model.type.JoinRules;
+import io.zitipekko.actors.model.type.access.JoinRules;
 import org.jspecify.annotations.Nullable;
 
 /**

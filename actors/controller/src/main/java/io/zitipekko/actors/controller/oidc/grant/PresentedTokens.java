@@ -10,7 +10,7 @@ import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.RetiredKeys;
+import io.zitipekko.actors.model.type.trust.RetiredKeys;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcTokens;

@@ -39,7 +39,7 @@ import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.PostureAnswers;
-import io.zitipekko.actors.model.type.StrictModes;
+import io.zitipekko.actors.model.type.trust.StrictModes;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;

@@ -14,7 +14,7 @@ import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.policy.TokenAccess;
 import io.zitipekko.actors.model.type.Identities;
-import io.zitipekko.actors.model.type.StrictModes;
+import io.zitipekko.actors.model.type.trust.StrictModes;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.InvalidTokenException.Reason;
 import io.zitipekko.actors.token.ServiceSessionClaims;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.access;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -13,6 +13,11 @@ import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.id.ServicePolicyId;
+import io.zitipekko.actors.model.type.PolicyRules;
+import io.zitipekko.actors.model.type.PostureChecks;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * The Dial policies that grants own. They are system entities, so only the writer changes them. Each requires all posture
  * checks that the ordinary Dial policies of its service require, so that a grant is never the easier way in.
  */
-final class GrantPolicies {
+public final class GrantPolicies {
     /** Finds the ordinary Dial policies with posture checks, by each of their service roles. */
-    static final Key<ServicePolicy> BY_GUARDED_ROLE =
+    public static final Key<ServicePolicy> BY_GUARDED_ROLE =
             new Key<>("guardedRoles", policy -> guards(policy) ? policy.serviceRoles() : List.of());
 
     private GrantPolicies() {}
@@ -52,7 +57,7 @@ final class GrantPolicies {
     }
 
     /** The changes that follow a stored policy. */
-    static List<Change> afterPut(ServicePolicy policy, @Nullable ServicePolicy before, Entities entities) {
+    public static List<Change> afterPut(ServicePolicy policy, @Nullable ServicePolicy before, Entities entities) {
         Set<String> roles = new TreeSet<>(BY_GUARDED_ROLE.of().apply(policy));
         if (before != null) {
             roles.addAll(BY_GUARDED_ROLE.of().apply(before));
@@ -60,7 +65,7 @@ final class GrantPolicies {
         return inStep(roles, null, entities);
     }
 
-    static List<Change> beforeDelete(ServicePolicy policy, Entities entities) {
+    public static List<Change> beforeDelete(ServicePolicy policy, Entities entities) {
         return inStep(BY_GUARDED_ROLE.of().apply(policy), policy.id(), entities);
     }
 
@@ -70,7 +75,8 @@ final class GrantPolicies {
      * @param serviceRoles select at least these services
      * @param leaving a policy that is being deleted
      */
-    static List<Change> inStep(Collection<String> serviceRoles, @Nullable ServicePolicyId leaving, Entities entities) {
+    public static List<Change> inStep(
+            Collection<String> serviceRoles, @Nullable ServicePolicyId leaving, Entities entities) {
         if (entities.count(Grants.TYPE) == 0) {
             return List.of();
         }

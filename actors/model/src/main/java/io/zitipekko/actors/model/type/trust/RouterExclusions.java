@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.trust;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -9,6 +9,8 @@ import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.RouterExclusion;
 import io.zitipekko.actors.model.id.RouterExclusionId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.Fingerprint;
 import java.util.ArrayList;
@@ -82,7 +84,7 @@ public final class RouterExclusions {
      * @param before null if it is created
      * @param after null if it is deleted
      */
-    static List<Change> following(@Nullable EdgeRouter before, @Nullable EdgeRouter after, Entities entities) {
+    public static List<Change> following(@Nullable EdgeRouter before, @Nullable EdgeRouter after, Entities entities) {
         Fingerprint old = before == null ? null : before.fingerprint();
         Fingerprint now = after == null ? null : after.fingerprint();
         List<Change> changes = new ArrayList<>();

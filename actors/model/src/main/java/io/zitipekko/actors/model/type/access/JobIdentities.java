@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.access;
 
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.JobIdentity;
 import io.zitipekko.actors.model.entity.JoinRule;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.people;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.AuthPolicyId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ public final class Devices {
     }
 
     /** The identity with all that it takes from its person, except the disabled state. */
-    static Identity following(Identity identity, Person person) {
+    public static Identity following(Identity identity, Person person) {
         Set<String> attributes = ReservedAttributes.of(person);
         identity.roleAttributes().stream()
                 .filter(attribute -> !ReservedAttributes.isReserved(attribute))
@@ -120,7 +121,7 @@ public final class Devices {
     }
 
     /** Refuses to enable a blocked person's device, now or at a later time. */
-    static void checkStaysDisabled(Identity after, Entities entities) {
+    public static void checkStaysDisabled(Identity after, Entities entities) {
         if (!disabledForGood(after)) {
             owner(entities, after.id()).filter(Person::blocked).ifPresent(person -> {
                 throw blocked(person, "their devices stay disabled");

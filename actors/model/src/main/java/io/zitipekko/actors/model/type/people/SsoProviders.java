@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.people;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -11,6 +11,8 @@ import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.entity.SsoProvider.Preset;
 import io.zitipekko.actors.model.id.ExternalJwtSignerId;
 import io.zitipekko.actors.model.id.SsoProviderId;
+import io.zitipekko.actors.model.type.ExternalJwtSigners;
+import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.people;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -8,6 +8,7 @@ import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.Group;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.id.GroupId;
+import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

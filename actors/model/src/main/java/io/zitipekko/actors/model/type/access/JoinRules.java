@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.access;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -11,6 +11,10 @@ import io.zitipekko.actors.model.entity.Entity.Meta;
 import io.zitipekko.actors.model.entity.JoinRule;
 import io.zitipekko.actors.model.id.AuthPolicyId;
 import io.zitipekko.actors.model.id.JoinRuleId;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.FieldRules;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.access;
 
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.entity.JoinRule;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.writer.Draft;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.access;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -14,6 +14,10 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.GrantId;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.access;
 
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.AccessRequest;
@@ -6,6 +6,9 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.People;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;

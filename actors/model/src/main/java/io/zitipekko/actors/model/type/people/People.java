@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.people;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -9,6 +9,9 @@ import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PersonBuilder;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.model.type.FieldRules;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.PersonRoles;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.access;
 
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
@@ -10,6 +10,12 @@ import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.RoleExpression;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.RequestPolicyId;
+import io.zitipekko.actors.model.type.FieldRules;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.PersonRoles;
+import io.zitipekko.actors.model.type.PolicyRules;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class RequestPolicies {
     public static final Key<RequestPolicy> BY_NAME = new Key<>("name", policy -> FieldRules.optional(policy.name()));
 
-    static final Key<RequestPolicy> BY_PERSON = new Key<>("person", policy -> PersonRoles.ids(identityRoles(policy)));
+    public static final Key<RequestPolicy> BY_PERSON =
+            new Key<>("person", policy -> PersonRoles.ids(identityRoles(policy)));
 
     private static final Key<RequestPolicy> BY_SERVICE_ROLE = new Key<>("serviceRole", RequestPolicy::serviceRoles);
 
@@ -99,7 +106,7 @@ public final class RequestPolicies {
                         || (role.startsWith("#") && attributes.contains(role.substring(1))));
     }
 
-    static RequestPolicy withIdentityRoles(RequestPolicy policy, UnaryOperator<List<String>> change) {
+    public static RequestPolicy withIdentityRoles(RequestPolicy policy, UnaryOperator<List<String>> change) {
         return policy.withRequesterRoles(change.apply(policy.requesterRoles()))
                 .withApproverRoles(change.apply(policy.approverRoles()));
     }

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.trust;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -11,6 +11,9 @@ import io.zitipekko.actors.model.id.AuthenticatorId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.OwnEndId;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.List;
 import java.util.Map;

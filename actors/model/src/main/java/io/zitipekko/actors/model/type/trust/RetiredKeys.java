@@ -1,10 +1,11 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.trust;
 
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.RetiredKey;
 import io.zitipekko.actors.model.id.RetiredKeyId;
+import io.zitipekko.actors.model.type.FieldRules;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.Retirements;
 import io.zitipekko.transport.identity.pem.Pem;
@@ -59,7 +60,7 @@ public final class RetiredKeys {
      *
      * @param before the certificate that it replaces, if any
      */
-    static void checkCertificate(@Nullable String pem, @Nullable String before, Entities entities) {
+    public static void checkCertificate(@Nullable String pem, @Nullable String before, Entities entities) {
         if (pem == null || pem.equals(before) || entities.count(TYPE) == 0) {
             return;
         }

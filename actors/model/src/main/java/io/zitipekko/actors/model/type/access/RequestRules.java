@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.access;
 
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.EntityType;
@@ -13,6 +13,10 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.FieldRules;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Duration;
 import java.time.Instant;

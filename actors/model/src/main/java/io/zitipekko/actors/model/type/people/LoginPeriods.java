@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.people;
 
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Device;

@@ -1,10 +1,14 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.people;
 
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.type.Cas;
+import io.zitipekko.actors.model.type.EnrollmentKeys;
+import io.zitipekko.actors.model.type.FieldRules;
+import io.zitipekko.actors.model.type.Identities;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -74,12 +78,12 @@ public final class ReservedAttributes {
     }
 
     /** For the attributes that an entity gives to new identities. */
-    static void checkNone(String field, Collection<String> attributes, Entities entities) {
+    public static void checkNone(String field, Collection<String> attributes, Entities entities) {
         check(field, attributes, Set.of(), entities);
     }
 
     /** Refuses reserved attributes that the identity's person does not have. */
-    static void checkOwn(Identity identity, Entities entities) {
+    public static void checkOwn(Identity identity, Entities entities) {
         Set<String> own = Devices.owner(entities, identity.id())
                 .map(ReservedAttributes::of)
                 .orElse(Set.of());

@@ -1,4 +1,4 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.trust;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Entities;
@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.RetiredRouter;
 import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.identity.Retirements;
 import java.time.Duration;
@@ -34,7 +35,7 @@ public final class RetiredRouters {
     private RetiredRouters() {}
 
     /** Never refuses the deletion. A full list loses the entry that expires first. */
-    static List<Change> ofDeleted(EdgeRouter router, Entities entities) {
+    public static List<Change> ofDeleted(EdgeRouter router, Entities entities) {
         Instant changed = router.meta().updatedAt();
         // Re-enrollment drops the certificate, so each router that was ever changed may have had one.
         boolean certified =
@@ -67,7 +68,7 @@ public final class RetiredRouters {
     }
 
     /** The fabric API lets an administrator create a deleted router again, with its id and its certificate. */
-    static List<Change> ofCreated(EdgeRouter router, Entities entities) {
+    public static List<Change> ofCreated(EdgeRouter router, Entities entities) {
         return entities.get(TYPE, router.id()).isPresent() ? List.of(new Change.Delete(TYPE, router.id())) : List.of();
     }
 }

@@ -1,8 +1,11 @@
-package io.zitipekko.actors.model.type;
+package io.zitipekko.actors.model.type.trust;
 
 import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Fleet;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.FieldRules;
+import io.zitipekko.actors.model.type.Fleets;
 import io.zitipekko.transport.address.AddressRange;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.util.Arrays;
@@ -90,7 +93,7 @@ public record AllowedNames(List<String> entries) {
     }
 
     /** The rule for the field of routers and fleets. */
-    static void check(List<String> entries, List<String> before, Entities entities) {
+    public static void check(List<String> entries, List<String> before, Entities entities) {
         if (entries.isEmpty() || entries.equals(before)) {
             return;
         }
