@@ -3,6 +3,7 @@ package io.zitipekko.api.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.zitipekko.actors.controller.LeaderWork;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
@@ -129,10 +130,11 @@ final class ClientWorld implements AutoCloseable {
                 List.of(new ServerChain(List.of(leaf), keys.getPrivate())),
                 TrustAnchors.of(List.of(root.certificate())));
         NetworkCa authority = new NetworkCa("test", List.of(root.certificate()), signing, List.of());
+        ControllerCluster cluster = ControllerCluster.alone("test");
         sessions = SessionServices.start(
                 kit.system(),
                 model,
-                ControllerCluster.alone("test"),
+                cluster,
                 new SessionSettings(
                         Duration.ofMinutes(30),
                         "localhost:1280",
@@ -149,6 +151,7 @@ final class ClientWorld implements AutoCloseable {
                         Duration.ofHours(24)),
                 events,
                 Clock.systemUTC());
+        LeaderWork.start(kit.system(), model, cluster, sessions, Duration.ofHours(24), Clock.systemUTC());
         ApiContext api = new ApiContext(
                 kit.system(),
                 ApiSettings.of("v2.1.0", "localhost:1280"),

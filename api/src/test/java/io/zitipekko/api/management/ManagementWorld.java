@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.zitipekko.actors.controller.LeaderWork;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.identity.LiveIdentities;
@@ -122,10 +123,11 @@ public final class ManagementWorld implements AutoCloseable {
         CertificateAuthority signing = root.issueIntermediate(
                 CertificateSubject.commonName("signing"), KeyPairs.p256(), "test", 0, YEAR.multipliedBy(2));
         NetworkCa authority = new NetworkCa("test", List.of(root.certificate()), signing, List.of());
+        ControllerCluster cluster = ControllerCluster.alone("test");
         SessionServices sessions = SessionServices.start(
                 kit.system(),
                 model,
-                ControllerCluster.alone("test"),
+                cluster,
                 new SessionSettings(
                         Duration.ofMinutes(30),
                         "localhost:1280",
@@ -142,6 +144,7 @@ public final class ManagementWorld implements AutoCloseable {
                         Duration.ofHours(24)),
                 events,
                 Clock.systemUTC());
+        LeaderWork.start(kit.system(), model, cluster, sessions, Duration.ofHours(24), Clock.systemUTC());
         identities = sessions.identities();
         ApiContext api = new ApiContext(
                 kit.system(),

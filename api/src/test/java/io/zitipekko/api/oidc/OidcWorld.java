@@ -2,6 +2,7 @@ package io.zitipekko.api.oidc;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.zitipekko.actors.controller.LeaderWork;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
@@ -123,8 +124,9 @@ final class OidcWorld implements AutoCloseable {
                 ControllerSettings.DEFAULT_TOTP_ISSUER,
                 KeyFetch.by(KeyFetchSettings.DEFAULT),
                 Duration.ofHours(24));
-        SessionServices sessions =
-                SessionServices.start(kit.system(), model, ControllerCluster.alone("test"), settings, events, clock);
+        ControllerCluster cluster = ControllerCluster.alone("test");
+        SessionServices sessions = SessionServices.start(kit.system(), model, cluster, settings, events, clock);
+        LeaderWork.start(kit.system(), model, cluster, sessions, settings.longestToken(), clock);
         passwords = sessions.passwords();
         OidcServices oidc =
                 OidcServices.of(model, settings, TokenDurations.DEFAULT, sessions, () -> List.of(leaf), events, clock);

@@ -49,10 +49,10 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import scala.concurrent.ExecutionContext;
 
 /**
- * The root actor of a controller node. It waits for the model, then starts the sessions and the fabric. If a part
- * cannot start, {@code started} fails with the reason and this actor stops. The actors of the fabric are its children.
- * They resume after a failure. If one of them ends all the same, the actor system ends. {@link ActorWatchdog}
- * notices one that is stuck.
+ * The root actor of a controller node. It waits for the model, then starts the sessions, the leader's work and the
+ * fabric. If a part cannot start, {@code started} fails with the reason and this actor stops. The actors of the fabric
+ * are its children. They resume after a failure. If one of them ends all the same, the actor system ends.
+ * {@link ActorWatchdog} notices one that is stuck.
  */
 public final class ControllerGuardian extends AbstractBehavior<ControllerGuardian.Command> {
     private static final Duration LOOK_FOR_LEADER_EVERY = Duration.ofSeconds(1);
@@ -153,6 +153,7 @@ public final class ControllerGuardian extends AbstractBehavior<ControllerGuardia
             NetworkKeys keys = new NetworkKeys(signingKeys, model);
             SessionSettings sessionSettings = sessionSettings(keys, model);
             SessionServices sessions = SessionServices.start(system, model, cluster, sessionSettings, events, clock);
+            LeaderWork.start(system, model, cluster, sessions, sessionSettings.longestToken(), clock);
             OidcServices oidc = OidcServices.of(
                     model, sessionSettings, settings.tokens(), sessions, keys::certificates, events, clock);
             OpenEnrollments enrollments = new OpenEnrollments(

@@ -1,10 +1,6 @@
 package io.zitipekko.actors.controller.session;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
-import io.zitipekko.actors.controller.cleanup.EphemeralReaper;
-import io.zitipekko.actors.controller.cleanup.ExpiryReaper;
-import io.zitipekko.actors.controller.cleanup.LeaderWork;
-import io.zitipekko.actors.controller.cleanup.OrphanReaper;
 import io.zitipekko.actors.controller.cleanup.Presence;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.cluster.QuorumRounds;
@@ -31,7 +27,6 @@ import io.zitipekko.actors.controller.session.store.ServiceChanges;
 import io.zitipekko.actors.controller.session.store.ServiceSessions;
 import io.zitipekko.actors.controller.session.store.SessionCertificates;
 import io.zitipekko.actors.controller.session.store.StoredApiSessions;
-import io.zitipekko.actors.controller.session.token.RevocationReaper;
 import io.zitipekko.actors.controller.session.token.SessionArrivals;
 import io.zitipekko.actors.controller.session.token.TokenRevocations;
 import io.zitipekko.actors.controller.session.token.TokenSessions;
@@ -45,10 +40,8 @@ import io.zitipekko.actors.token.oidc.TotpTokens;
 import io.zitipekko.transport.identity.RootPins;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.actor.typed.Props;
 
 /**
  * The services of one controller for log-in, sessions and enrollment. {@link #start} needs an actor system
@@ -147,28 +140,6 @@ public record SessionServices(
         LiveIdentities identities = LiveIdentities.start(
                 system, model, cluster, passwords, settings.timeout(), settings.longestToken(), events, clock);
         Presence presence = Presence.start(system, model, cluster, identities.snapshots()::isOnline);
-        system.systemActorOf(
-                LeaderWork.create(
-                        cluster,
-                        Map.of(
-                                "sweeper",
-                                identities.sweeper(),
-                                "revocations",
-                                RevocationReaper.create(model, settings.longestToken(), clock),
-                                "ephemeral",
-                                EphemeralReaper.create(model, cluster, presence, clock),
-                                "jobs",
-                                ExpiryReaper.ofJobs(model, clock),
-                                "grants",
-                                ExpiryReaper.ofGrants(model, clock),
-                                "spent-tokens",
-                                ExpiryReaper.ofSpentTokens(model, clock),
-                                "requests",
-                                ExpiryReaper.ofRequests(model, clock),
-                                "orphans",
-                                OrphanReaper.create(model))),
-                "ziti-leader-work",
-                Props.empty());
         SessionCertificateSigner certificateSigner = new SessionCertificateSigner(settings.authority(), signing, ids);
         SignedTokens signed = new SignedTokens(settings.signingKey(), settings.trustedKeys(), clock, () -> model.view()
                 .index());

@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.session;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.zitipekko.actors.controller.LeaderWork;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
@@ -132,12 +133,14 @@ public final class SessionWorld implements AutoCloseable {
                 ControllerSettings.DEFAULT_TOTP_ISSUER,
                 IdentityProvider.LOOPBACK,
                 Duration.ofHours(24));
-        sessions = SessionServices.start(kit.system(), member, cluster, settings, events, Clock.systemUTC());
+        sessions = over(member, cluster, kit.system());
     }
 
     /** The session services of a controller with another model, but with the same keys. */
     public SessionServices over(Model other, ControllerCluster cluster, ActorSystem<?> system) {
-        return SessionServices.start(system, other, cluster, settings, events, Clock.systemUTC());
+        SessionServices started = SessionServices.start(system, other, cluster, settings, events, Clock.systemUTC());
+        LeaderWork.start(system, other, cluster, started, settings.longestToken(), Clock.systemUTC());
+        return started;
     }
 
     /** The OpenID provider of this controller. */

@@ -1,14 +1,23 @@
-package io.zitipekko.actors.controller.cleanup;
+package io.zitipekko.actors.controller;
 
+import io.zitipekko.actors.controller.cleanup.EphemeralReaper;
+import io.zitipekko.actors.controller.cleanup.ExpiryReaper;
+import io.zitipekko.actors.controller.cleanup.OrphanReaper;
 import io.zitipekko.actors.controller.cluster.ControllerCluster;
+import io.zitipekko.actors.controller.session.SessionServices;
+import io.zitipekko.actors.controller.session.token.RevocationReaper;
 import io.zitipekko.actors.model.Model;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -39,8 +48,31 @@ public final class LeaderWork extends AbstractBehavior<LeaderWork.Command> {
         this.subscription = cluster.onLeadership(leads -> context.getSelf().tell(new Leadership(leads)));
     }
 
-    /** @param work the actors by name */
-    public static Behavior<Command> create(ControllerCluster cluster, Map<String, Behavior<?>> work) {
+    /**
+     * Starts the actor. It stops with the actor system.
+     *
+     * @param longestToken longest lifetime of access tokens and refresh tokens
+     */
+    public static void start(
+            ActorSystem<?> system,
+            Model model,
+            ControllerCluster cluster,
+            SessionServices sessions,
+            Duration longestToken,
+            Clock clock) {
+        Map<String, Behavior<?>> work = Map.of(
+                "sweeper", sessions.identities().sweeper(),
+                "revocations", RevocationReaper.create(model, longestToken, clock),
+                "ephemeral", EphemeralReaper.create(model, cluster, sessions.presence(), clock),
+                "jobs", ExpiryReaper.ofJobs(model, clock),
+                "grants", ExpiryReaper.ofGrants(model, clock),
+                "spent-tokens", ExpiryReaper.ofSpentTokens(model, clock),
+                "requests", ExpiryReaper.ofRequests(model, clock),
+                "orphans", OrphanReaper.create(model));
+        system.systemActorOf(create(cluster, work), "ziti-leader-work", Props.empty());
+    }
+
+    private static Behavior<Command> create(ControllerCluster cluster, Map<String, Behavior<?>> work) {
         return Behaviors.supervise(Behaviors.<Command>setup(context -> new LeaderWork(context, cluster, work)))
                 .onFailure(SupervisorStrategy.restart());
     }
