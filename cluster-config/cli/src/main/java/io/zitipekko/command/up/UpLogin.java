@@ -31,17 +31,18 @@ import java.util.Optional;
 import java.util.UUID;
 import javax.net.ssl.SSLContext;
 
-/** The SSO logins of {@code up}. The first one in a network enrolls a new key, and later ones renew that device's period. */
-record UpLogin(UpHome home, CredentialOptions how, KeyOption key) {
+/**
+ * The SSO logins of {@code up}. The first one in a network enrolls a new key, and later ones renew that device's
+ * period.
+ *
+ * @param network empty for all networks that the home has joined
+ */
+record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how, KeyOption key) implements UpWay {
 
-    /**
-     * Before the tunneler starts. Logs in only if that is due. Without a URL, only at a terminal: a service has nobody to ask.
-     */
-    void beforeStart(Optional<NetworkUrl> url) throws IOException {
-        if (url.isEmpty() && System.console() == null) {
-            return;
-        }
-        List<Path> files = url.map(this::filesOf).orElseGet(home::identityFiles);
+    /** Logs in only if that is due. */
+    @Override
+    public void join() throws IOException {
+        List<Path> files = network.map(this::filesOf).orElseGet(home::identityFiles);
         List<PersonLogin> logins;
         try {
             logins = logins(files);
@@ -49,8 +50,8 @@ record UpLogin(UpHome home, CredentialOptions how, KeyOption key) {
             // The tunneler waits for the network, and then tells of the login.
             return;
         }
-        if (logins.isEmpty() && url.isPresent()) {
-            join(url.get());
+        if (logins.isEmpty() && network.isPresent()) {
+            enroll(network.get());
         }
         for (PersonLogin login : logins) {
             print(login.isDue(Instant.now()) ? renewedIfPossible(login) : login);
@@ -71,20 +72,20 @@ record UpLogin(UpHome home, CredentialOptions how, KeyOption key) {
     }
 
     /** Logs in for the tunneler of another process. Returns false if there is nothing to log in to. */
-    boolean whileRunning(Optional<NetworkUrl> url) throws IOException {
-        List<Path> files = url.map(this::filesOf).orElseGet(home::identityFiles);
+    boolean whileRunning() throws IOException {
+        List<Path> files = network.map(this::filesOf).orElseGet(home::identityFiles);
         // Another network needs a restart, because a person's device narrows the limits on hosting.
         if (files.isEmpty()) {
             return false;
         }
         List<PersonLogin> logins = logins(files);
-        if (logins.isEmpty() && url.isPresent()) {
-            join(url.get());
+        if (logins.isEmpty() && network.isPresent()) {
+            enroll(network.get());
         }
         for (PersonLogin login : logins) {
             print(login.renewed(how));
         }
-        return url.isPresent() || !logins.isEmpty();
+        return network.isPresent() || !logins.isEmpty();
     }
 
     private static List<PersonLogin> logins(List<Path> files) throws IOException {
@@ -115,15 +116,15 @@ record UpLogin(UpHome home, CredentialOptions how, KeyOption key) {
                 + "+";
     }
 
-    private void join(NetworkUrl url) throws IOException {
+    private void enroll(NetworkUrl url) throws IOException {
         // These are of a device that the network has deleted. A running tunneler notices only a new name.
         List<Path> former = filesOf(url);
         Path file = home.identities()
                 .resolve(prefix(url) + UUID.randomUUID().toString().substring(0, 8) + ".json");
         PkiFolder.requireWritable(file);
         home.requireRoom();
-        String network = url.networkToken();
-        ZitiIdentityFile controller = Enrollment.controller(network);
+        String networkToken = url.networkToken();
+        ZitiIdentityFile controller = Enrollment.controller(networkToken);
         String address =
                 ControllerUrl.base(controller.controllers().get(0).toString()).toString();
         SSLContext tls = SslContexts.anonymousClientOfControllers(controller.trust());
@@ -139,7 +140,7 @@ record UpLogin(UpHome home, CredentialOptions how, KeyOption key) {
                             + " has no SSO provider: an administrator can add one with 'sso add', or send you a token from 'invite'");
         }
         String token = how.ssoToken(providers, address, tls);
-        String identity = OwnEnrollment.withSsoToken(network, token, RouterEnrollment.hostName(), key.url())
+        String identity = OwnEnrollment.withSsoToken(networkToken, token, RouterEnrollment.hostName(), key.url())
                 .toJson();
         new StoredLimits(home.folder()).hostNothingByDefault();
         PkiFolder.write(file, identity, "rw-------");

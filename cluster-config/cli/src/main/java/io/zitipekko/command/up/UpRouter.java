@@ -4,6 +4,7 @@ import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.RouterRun;
+import io.zitipekko.command.tunnel.UpTunneler;
 import io.zitipekko.config.EndpointsFile;
 import io.zitipekko.config.MinimalConfigs;
 import io.zitipekko.config.RouterConfig;
@@ -26,22 +27,37 @@ import java.util.Optional;
  * The router of an {@link UpHome}. Its config file is written when it enrolls, and then belongs to the operator.
  *
  * @param address where others reach it; empty for a new router that only dials out, or for an existing one as it is
+ * @param invitation empty to run the router that is enrolled
  */
-record UpRouter(UpHome home, Optional<TransportAddress> address) {
+record UpRouter(
+        UpHome home, Optional<TransportAddress> address, Optional<PastedInvitation> invitation, Optional<Pkcs11Url> key)
+        implements UpWay {
     private static final int MAX_BYTES = 4 << 20;
 
-    boolean isEnrolled() {
-        return Files.exists(home.routerFile()) && RouterEnrollment.isEnrolled(config());
+    static boolean isEnrolled(UpHome home) {
+        return Files.exists(home.routerFile()) && RouterEnrollment.isEnrolled(config(home));
     }
 
-    private RouterConfig config() {
+    private static RouterConfig config(UpHome home) {
         return RouterConfigReader.readForEnrollment(home.routerFile());
     }
 
+    @Override
+    public void join() throws IOException {
+        if (invitation.isPresent() && !(home.hasUsed(invitation.get()) && isEnrolled(home))) {
+            enroll(invitation.get());
+        }
+    }
+
+    @Override
+    public AllowList effective(AllowList stored) {
+        return stored.over(RouterConfigReader.readLimits(home.routerFile()));
+    }
+
     /** Leaves the config file and the key as they were if the enrollment fails. */
-    void enroll(PastedInvitation token, Optional<Pkcs11Url> key) throws IOException {
+    private void enroll(PastedInvitation token) throws IOException {
         Path certificate = home.routerCertificates().resolve("client.cert");
-        if (isEnrolled() && Files.exists(certificate)) {
+        if (isEnrolled(home) && Files.exists(certificate)) {
             String id = CertificateNames.commonName(Pem.certificates(SavedText.readAscii(certificate, MAX_BYTES))
                     .get(0));
             if (!id.equals(token.subject())) {
@@ -58,7 +74,7 @@ record UpRouter(UpHome home, Optional<TransportAddress> address) {
             PkiFolder.write(home.routerFile(), generated(controllers.get(0)), "rw-------");
         }
         try {
-            RouterEnrollment.enrollOwnEnd(config(), token.jwt(), Optional.empty(), key);
+            RouterEnrollment.enrollOwnEnd(config(home), token.jwt(), Optional.empty(), key);
         } catch (RuntimeException e) {
             if (before.isEmpty()) {
                 Files.delete(home.routerFile());
@@ -71,7 +87,7 @@ record UpRouter(UpHome home, Optional<TransportAddress> address) {
         if (write) {
             before.ifPresent(old -> PkiFolder.write(home.folder().resolve("router.yml.old"), old, "rw-------"));
             // So the first start works while one controller of a cluster is down.
-            new EndpointsFile(config().endpointsFile()).write(controllers);
+            new EndpointsFile(config(home).endpointsFile()).write(controllers);
         }
         System.out.println("router enrolled; its config file is " + home.routerFile());
         key.ifPresent(url -> System.out.println("its key is in " + url));
@@ -118,7 +134,8 @@ record UpRouter(UpHome home, Optional<TransportAddress> address) {
     }
 
     /** Blocks until the router ends or this thread is interrupted. Returns the exit code. */
-    int run(AllowList limits) throws IOException {
+    @Override
+    public int run(UpTunneler tunneler, AllowList limits) throws IOException {
         if (!advertises(text().orElse(""))) {
             throw new CommandFailure(
                     "the router in " + home.folder() + " has another address, which its certificate names: leave"

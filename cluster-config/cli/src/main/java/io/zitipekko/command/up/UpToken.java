@@ -1,0 +1,54 @@
+package io.zitipekko.command.up;
+
+import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.TerminalText;
+import io.zitipekko.command.tunnel.StoredLimits;
+import io.zitipekko.node.router.RouterEnrollment;
+import io.zitipekko.pki.PkiFolder;
+import io.zitipekko.sdk.enroll.OwnEnrollment;
+import io.zitipekko.transport.pkcs11.Pkcs11Url;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+
+/** {@code up TOKEN} for an identity: enrolls with a token that this home has not used yet. */
+record UpToken(UpHome home, PastedInvitation token, Optional<Pkcs11Url> key) implements UpWay {
+
+    @Override
+    public void join() throws IOException {
+        if (home.hasUsed(token) && Files.exists(home.identityFile(token))) {
+            return;
+        }
+        if (!token.method().equals("ott")) {
+            throw new CommandFailure("this token has the method '" + TerminalText.line(token.method())
+                    + "', which needs more than the token: use 'enroll -o "
+                    + home.identities().resolve("NAME.json") + "'");
+        }
+        Path file = home.identityFile(token);
+        PkiFolder.requireWritable(file);
+        home.requireRoom();
+        // An identity that is invited again does not leave its PKCS #11 token unasked.
+        Optional<Pkcs11Url> url = key.or(() -> new UpKeys(home).urlIn(file));
+        String identity = OwnEnrollment.withOneTimeToken(token.jwt(), RouterEnrollment.hostName(), url)
+                .toJson();
+        if (token.isForDevice()) {
+            new StoredLimits(home.folder()).hostNothingByDefault();
+        }
+        if (Files.exists(file)) {
+            // An identity that was invited again. Its old key stays, in case the token came from another network.
+            Files.copy(
+                    file,
+                    Path.of(file + ".old"),
+                    StandardCopyOption.REPLACE_EXISTING,
+                    StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        PkiFolder.write(file, identity, "rw-------");
+        home.used(token);
+        url.ifPresent(kept -> System.err.println("the key is in " + kept));
+        int count = home.identityFiles().size();
+        System.err.println(
+                count == 1 ? "enrolled" : "enrolled; " + home.identities() + " now has " + count + " identities");
+    }
+}
