@@ -29,8 +29,7 @@
     <module>cluster-config</module>
     <module>spring-boot-starter</module>
     <module>bench</module>
-    <module>interop</module>
-    <module>fuzz</module>
+    <module>tests</module>
   </modules>
 
   <properties>
@@ -116,13 +115,14 @@
     <error.prone>-Xplugin:ErrorProne ${error.prone.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:FutureReturnValueIgnored:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:EmptyCatch:ERROR -Xep:DefaultCharset:ERROR ${error.prone.off}</error.prone>
     <!-- Seconds that a test waits for a condition. -->
     <test.patience>25</test.patience>
-    <test.jvms>3</test.jvms>
+    <test.jvms>1</test.jvms>
+    <!-- Code that runs for seconds costs least with the first compiler alone, and with bytecode that is not verified again. The packages' checks verify it. -->
+    <test.jvm.options>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djna.nosys=true</test.jvm.options>
+    <test.included/>
     <test.excluded>nightly</test.excluded>
-    <!-- The module whose ITs run here. -->
-    <it.basedir>${project.basedir}</it.basedir>
-    <!-- The phase 'none' turns steps off: the ITs, what -Pquick leaves out, and what only distributions need. -->
-    <it.phase>verify</it.phase>
+    <!-- The phase 'none' turns steps off: what -Pquick leaves out, and what only distributions need. -->
     <slow.phase>pre-integration-test</slow.phase>
+    <checked.phase>none</checked.phase>
     <distribution.phase>none</distribution.phase>
     <surefire.jvm.extra/>
     <argLine/>
@@ -151,7 +151,9 @@
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tunneler</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-router</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-sdk</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests-provider</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests-support</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_${scala.binary}</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId><version>${pekko.testkit.version}</version></dependency>
@@ -321,7 +323,7 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>${surefire.version}</version>
           <configuration>
             <!-- The quick tests mostly wait for sockets and timers, so more of them run than there are cores. One JVM for all of them loads and compiles the
-            product once. Code that runs for seconds costs least with the first compiler alone. -->
+            product once. -->
             <forkCount>1</forkCount>
             <properties>
               <configurationParameters>
@@ -330,7 +332,7 @@
                 junit.jupiter.execution.parallel.config.fixed.max-pool-size=6
               </configurationParameters>
             </properties>
-            <argLine>@{argLine} -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djna.nosys=true ${surefire.jvm.extra}</argLine>
+            <argLine>@{argLine} ${test.jvm.options} ${surefire.jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- What the test kit gives an actor to start in: machines that build are busy. -->
             <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience><ziti.test.poll>20</ziti.test.poll></systemPropertyVariables>
@@ -340,19 +342,22 @@
           <!-- Tests of whole networks, named *IT: they run in 'mvn verify', with the settings of the others. -->
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>${surefire.version}</version>
           <configuration>
+            <!-- A command without an invocation must not reach the logins of whoever runs the tests. -->
+            <environmentVariables><ZITI_CONFIG_DIR>${project.build.directory}/logins</ZITI_CONFIG_DIR></environmentVariables>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <!-- These tests mostly wait for elections and timers. Each JVM runs one class at a time, because some classes count threads and memory.
                  A class whose tests share nothing runs four of them at a time, by @Execution. -->
             <forkCount>${test.jvms}</forkCount>
+            <groups>${test.included}</groups>
             <excludedGroups>${test.excluded}</excludedGroups>
             <!-- Each machine uses the same order. In this order the longest classes begin early. -->
             <runOrder>reversealphabetical</runOrder>
             <!-- Each log has buffers of 8 MB outside the heap. Of the many that these tests start in one JVM, Pekko's streams keep some after their end. -->
-            <argLine>@{argLine} -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MaxDirectMemorySize=4g -Djna.nosys=true ${surefire.jvm.extra}</argLine>
+            <argLine>@{argLine} ${test.jvm.options} -XX:MaxDirectMemorySize=4g ${surefire.jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables><logback.configurationFile>logback-test.xml</logback.configurationFile><pekko.test.timefactor>5</pekko.test.timefactor><pekko.fail-mixed-versions>off</pekko.fail-mixed-versions><ziti.test.patience>${test.patience}</ziti.test.patience></systemPropertyVariables>
           </configuration>
-          <executions><execution><id>whole-networks</id><phase>${it.phase}</phase><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
+          <executions><execution><id>whole-networks</id><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -366,11 +371,11 @@
           <compilerArgs><arg>-XDstringConcat=inline</arg></compilerArgs>
         </configuration>
         <!-- Error Prone takes four times as long as the compiler. So it runs in 'mvn verify' only, and with classes of its own, so that an earlier build
-             cannot make it skip a file. The goal 'compile' would publish these classes in place of the jar. -->
+             cannot make it skip a file. Each run loads it anew, so tests/static checks most modules in one. The goal 'compile' would publish these classes in place of the jar. -->
         <executions>
           <execution>
             <id>checked-main</id>
-            <phase>${slow.phase}</phase>
+            <phase>${checked.phase}</phase>
             <goals><goal>testCompile</goal></goals>
             <configuration>
               <compileSourceRoots><root>${project.basedir}/src/main/java</root></compileSourceRoots>
@@ -440,8 +445,8 @@
         <configuration>
           <java>
             <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include><include>examples/*/src/**/*.java</include></includes>
+            <!-- It also removes unused imports. -->
             <palantirJavaFormat><version>${formatter.version}</version></palantirJavaFormat>
-            <removeUnusedImports/>
             <trimTrailingWhitespace/>
             <endWithNewline/>
           </java>
@@ -466,48 +471,14 @@
         </executions>
       </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId></plugin>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Failsafe passes if it finds no tests, so a mistake in a POM or a class could turn ITs off unnoticed. -->
-            <id>every-it-ran</id>
-            <phase>${it.phase}</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <pathconvert property="unreported" pathsep=", " setonempty="false">
-                  <fileset dir="${it.basedir}/src/test/java" includes="**/*IT.java" erroronmissingdir="false">
-                    <not><contains text='@Tag("nightly")'/></not>
-                    <not><present targetdir="${project.build.directory}/failsafe-reports"><packagemapper from="*.java" to="TEST-*.xml"/></present></not>
-                  </fileset>
-                </pathconvert>
-                <fail message="These ITs left no report: ${unreported}. Each IT runs in 'mvn verify', unless it has the tag 'nightly'.">
-                  <condition>
-                    <and>
-                      <isset property="unreported"/>
-                      <not><or><istrue value="${skipTests}"/><istrue value="${skipITs}"/><istrue value="${maven.test.skip}"/><isset property="it.test"/><isset property="ziti.faults"/></or></not>
-                    </and>
-                  </condition>
-                </fail>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- A first verdict: no Error Prone, no fuzz seeds, and only these ITs. -->
+      <!-- A first verdict: no Error Prone, no fuzz seeds, and of the ITs only the tests with the tag 'smoke'. -->
       <id>quick</id>
-      <properties>
-        <slow.phase>none</slow.phase>
-        <it.test>ArchitectureIT,SdkSurfaceIT,MiniOverlayIT,ServerIT,NetworkFileIT,TunnelRunIT</it.test>
-        <test.jvms>2</test.jvms>
-      </properties>
+      <properties><slow.phase>none</slow.phase><test.included>smoke</test.included></properties>
     </profile>
     <profile>
       <!-- The libraries for applications, with sources and documentation: ./ziti-pekko package maven -->
@@ -561,7 +532,7 @@
       <properties><skipTests>true</skipTests></properties>
     </profile>
     <profile>
-      <!-- Kills and cuts off members of the Raft log for some 40 minutes, and runs no other test: mvn -Pfaults -pl actors/cluster-tests -am verify [-Dziti.seed=7]. docs/internals/benchmarks.md, section Fault injection. -->
+      <!-- Kills and cuts off members of the Raft log for some 40 minutes, and runs no other test: mvn -Pfaults -pl tests/network -am verify [-Dziti.seed=7]. docs/internals/benchmarks.md, section Fault injection. -->
       <id>faults</id>
       <!-- Each restart of a member leaves something in this one JVM. -->
       <properties><test.excluded/><ziti.faults>500</ziti.faults><surefire.jvm.extra>-Xmx5g -XX:MaxDirectMemorySize=12g</surefire.jvm.extra></properties>

@@ -11,7 +11,6 @@
     <module>controller</module>
     <module>tunneler</module>
     <module>router</module>
-    <module>cluster-tests</module>
   </modules>
   <dependencies>
     <dependency><groupId>software.amazon.cryptools</groupId><artifactId>AmazonCorrettoCryptoProvider</artifactId><classifier>${corretto.crypto.platform}</classifier><scope>test</scope></dependency>

@@ -7,7 +7,6 @@
   <packaging>pom</packaging>
   <modules>
     <module>node</module>
-    <module>node-tests</module>
     <module>cli</module>
   </modules>
   <!-- Conditions of whole networks take longer. -->

@@ -8,6 +8,7 @@
   <packaging>jar</packaging>
   <properties>
     <module.name>io.zitipekko.spring</module.name>
+    <checked.phase>${slow.phase}</checked.phase>
     <spring.boot4.only>org.springframework.boot:spring-boot-tomcat,org.springframework.boot:spring-boot-web-server,org.springframework.boot:spring-boot-health</spring.boot4.only>
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.source.skip>false</maven.source.skip>
@@ -37,40 +38,6 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <configuration><classpathDependencyExcludes>${spring.boot4.only}</classpathDependencyExcludes></configuration>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
-        <configuration><classpathDependencyExcludes>${spring.boot4.only}</classpathDependencyExcludes></configuration>
-        <executions>
-          <execution>
-            <!-- The same compiled classes and all their tests once more, with the libraries of Spring Boot 4 in place of those of 3. -->
-            <id>spring-boot-4</id>
-            <!-- It shares its summary with the other run, whose goal 'verify' judges both. -->
-            <goals><goal>integration-test</goal></goals>
-            <configuration>
-              <includes><include>**/*Test.java</include><include>**/*IT.java</include></includes>
-              <forkCount>1</forkCount>
-              <classpathDependencyExcludes>org.springframework*:*,org.apache.tomcat.embed:*,jakarta.annotation:*,io.micrometer:*,ch.qos.logback:*,org.apache.logging.log4j:*,org.yaml:*</classpathDependencyExcludes>
-              <additionalClasspathDependencies>
-                <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId><version>${spring.boot4.version}</version></dependency>
-                <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${spring.boot4.version}</version></dependency>
-              </additionalClasspathDependencies>
-              <systemPropertyVariables combine.children="append"><spring.boot.wanted>${spring.boot4.version}</spring.boot.wanted></systemPropertyVariables>
-              <reportsDirectory>${project.build.directory}/failsafe-reports/spring-boot-4</reportsDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <!-- Without tests the library needs no nodes. -->
-      <id>networks-for-tests</id>
-      <activation><property><name>!maven.test.skip</name></property></activation>
-      <dependencies>
-        <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><scope>test</scope></dependency>
-        <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -2,6 +2,8 @@
   <appender name="STDOUT" class="ch.qos.logback.core.ConsoleAppender">
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{30} - %msg%n%ex{6}</pattern></encoder>
   </appender>
+  <appender name="UNCAUGHT" class="io.zitipekko.transport.UncaughtInPekko"/>
+  <logger name="org.apache.pekko.actor.ActorSystemImpl"><appender-ref ref="UNCAUGHT"/></logger>
   <logger name="org.apache.ratis" level="WARN"/>
   <!-- A member that is down is a warning every 100 ms for as long as it is. -->
   <logger name="org.apache.ratis.server.leader" level="ERROR"/>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.sdk.socket.ZitiSockets;
+import io.zitipekko.transport.UncaughtExceptions;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.ServerSocket;
@@ -123,6 +124,7 @@ class ClosedSocketsTest {
         Field system = ZitiSockets.class.getDeclaredField("system");
         system.setAccessible(true);
 
+        UncaughtExceptions.expect("ziti-sdk-", OutOfMemoryError.class);
         ((ActorSystem) system.get(program)).dispatcher().execute(() -> {
             throw new OutOfMemoryError("made by a test");
         });

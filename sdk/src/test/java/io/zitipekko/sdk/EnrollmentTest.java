@@ -151,8 +151,8 @@ class EnrollmentTest {
     void whomAThirdPartyVouchesForGetsACertificateOrNone() throws Exception {
         String network = controller.enrollmentToken("network", keys.serverKeys.getPrivate(), null);
 
-        ZitiIdentityFile certified = Enrollment.withExternalToken(network, FakeProvider.SECOND_TOKEN, true);
-        ZitiIdentityFile other = Enrollment.withExternalToken(network, FakeProvider.SECOND_TOKEN, false);
+        ZitiIdentityFile certified = Enrollment.withExternalToken(network, FakeControllerOidc.SECOND_TOKEN, true);
+        ZitiIdentityFile other = Enrollment.withExternalToken(network, FakeControllerOidc.SECOND_TOKEN, false);
 
         assertThat(Identity.load(certified.identityConfig().orElseThrow()).clientChain())
                 .hasSize(1);
@@ -168,12 +168,12 @@ class EnrollmentTest {
         controller.isEnrolled = true;
         String network = controller.enrollmentToken("network", keys.serverKeys.getPrivate(), null);
 
-        ZitiIdentityFile file = Enrollment.withExternalToken(network, FakeProvider.SECOND_TOKEN, false);
+        ZitiIdentityFile file = Enrollment.withExternalToken(network, FakeControllerOidc.SECOND_TOKEN, false);
 
         assertThat(file.identityConfig()).isEmpty();
         assertThat(file.controllers().get(0)).hasToString(controller.uri() + "/edge/client/v1");
         assertThat(file.trust().certificates()).containsExactly(keys.authority.certificate());
-        assertThatThrownBy(() -> Enrollment.withExternalToken(network, FakeProvider.SECOND_TOKEN, true))
+        assertThatThrownBy(() -> Enrollment.withExternalToken(network, FakeControllerOidc.SECOND_TOKEN, true))
                 .hasMessageContaining("ALREADY_ENROLLED")
                 .hasMessageContaining("--no-cert")
                 .hasMessageContaining("edge create enrollment ott");

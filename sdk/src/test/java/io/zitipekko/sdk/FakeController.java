@@ -60,7 +60,7 @@ final class FakeController implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    final FakeProvider provider;
+    final FakeControllerOidc provider;
     volatile boolean offersOidc;
     volatile boolean bindOnAllRouters;
     /** Whether the identity of each external token exists. */
@@ -107,7 +107,7 @@ final class FakeController implements AutoCloseable {
 
     FakeController(TestKeys keys, int port) throws Exception {
         this.keys = keys;
-        this.provider = new FakeProvider(this, (ECPrivateKey) keys.serverKeys.getPrivate());
+        this.provider = new FakeControllerOidc(this, (ECPrivateKey) keys.serverKeys.getPrivate());
         this.server = HttpsServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(keys.serverContext()));
         server.setExecutor(threads);

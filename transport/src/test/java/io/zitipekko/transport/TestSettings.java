@@ -29,7 +29,7 @@ public final class TestSettings implements BeforeAllCallback {
         Awaitility.setDefaultTimeout(Duration.ofSeconds(Long.getLong("ziti.test.patience", 25)));
         // Thousands of conditions hold after a few milliseconds. Those of whole networks cost more to check.
         Awaitility.setDefaultPollInterval(Duration.ofMillis(Long.getLong("ziti.test.poll", 100)));
-        // Classes run in parallel, so an exception in one class's thread would fail whichever test is waiting.
+        // Awaitility would replace the handler of UncaughtExceptions, and see only what is thrown while it waits.
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
     }
 }

@@ -26,6 +26,7 @@ import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.oidc.LoginClient.Answer;
+import io.zitipekko.provider.FakeProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,6 +55,7 @@ final class ApproverApiTest {
     void start() throws Exception {
         world = new OidcWorld();
         provider = new FakeProvider();
+        provider.keys.addEc("quick");
         browser = new LoginClient(world.nobody(), world.port);
         LoginClient root = new LoginClient(world.device("root"), world.port);
         Identity identity = view().get(Identities.TYPE, new IdentityId("root")).orElseThrow();

@@ -20,6 +20,7 @@ import io.zitipekko.actors.model.type.trust.SpentTokens;
 import io.zitipekko.api.client.TokenIssuer;
 import io.zitipekko.api.http.Json;
 import io.zitipekko.api.oidc.LoginClient.Answer;
+import io.zitipekko.provider.FakeProvider;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.Csr;
@@ -58,6 +59,8 @@ final class SsoApiTest {
     void start() throws Exception {
         world = new OidcWorld();
         provider = new FakeProvider();
+        provider.keys.addEc("quick");
+        provider.logins.fixedTokens = Map.of("id_token", "id", "refresh_token", "refresh");
         nobody = new LoginClient(world.nobody(), world.port);
         LoginClient root = new LoginClient(world.device("root"), world.port);
         Identity identity =
@@ -486,7 +489,7 @@ final class SsoApiTest {
         Answer redeemed = nobody.post(
                 relay, "grant_type", "client_credentials", "code", "c", "code_verifier", "v", "redirect_uri", "r");
         assertThat(redeemed.response().body()).isEqualTo("{\"id_token\":\"id\"}");
-        assertThat(provider.redemptions)
+        assertThat(provider.logins.tokenRequests)
                 .singleElement()
                 .asString()
                 .contains("client_secret=s3cret", "grant_type=authorization_code");

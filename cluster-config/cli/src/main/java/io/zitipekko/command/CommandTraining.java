@@ -1,6 +1,5 @@
 package io.zitipekko.command;
 
-import io.zitipekko.command.edge.login.SavedLogin;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
@@ -37,12 +36,15 @@ public final class CommandTraining {
         if (args.length != 4) {
             throw new IllegalArgumentException("expected: HOST:PORT USER PASSWORD FOLDER");
         }
-        System.setProperty(SavedLogin.FOLDER, args[3]);
+        Invocation training = new Invocation(System.in, System.out, System.err, Path.of(args[3]));
         for (String command : COMMANDS.lines().toList()) {
-            // A failure ends the process with the command's exit code.
-            Main.main(Stream.of(command.split(" "))
+            String[] words = Stream.of(command.split(" "))
                     .map(word -> filled(word, args))
-                    .toArray(String[]::new));
+                    .toArray(String[]::new);
+            int code = training.during(() -> Main.run(words));
+            if (code != 0) {
+                System.exit(code);
+            }
         }
     }
 

@@ -18,6 +18,6 @@ final class CompletionCommand implements Runnable {
 
     @Override
     public void run() {
-        System.out.print(new CompletionScripts(Main.commandLine().getCommandSpec()).of(shell));
+        Invocation.out().print(new CompletionScripts(Main.commandLine().getCommandSpec()).of(shell));
     }
 }

@@ -17,7 +17,7 @@ public final class JsonOutput {
 
     /** Prints the payload of a response in the API's envelope, as OpenZiti's CLI does. */
     public void printData(JsonNode data) {
-        System.out.println(text(JsonNodeFactory.instance.objectNode().set("data", data)));
+        Invocation.out().println(text(JsonNodeFactory.instance.objectNode().set("data", data)));
     }
 
     /** The same value, with escapes also for the characters that JSON allows but a terminal would act on. */

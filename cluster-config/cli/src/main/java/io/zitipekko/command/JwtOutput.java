@@ -26,7 +26,7 @@ public final class JwtOutput {
 
     /** The stream for messages, which must not mix with the token. */
     public PrintStream messages() {
-        return isRequested() ? TokenFile.linesBeside(file) : System.out;
+        return isRequested() ? TokenFile.linesBeside(file) : Invocation.out();
     }
 
     /** Does nothing without the option. */

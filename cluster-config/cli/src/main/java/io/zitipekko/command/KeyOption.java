@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** {@code --key}: where a new key is kept, if not in a file. */
@@ -21,13 +22,15 @@ public final class KeyOption {
                             + " a file that holds one. Other users can see arguments, so pass a PIN in a file.")
     String value = "";
 
-    /** Empty without the option. Reads the file, which may be a pipe, so call this only once. */
+    private @Nullable Pkcs11Url read;
+
+    /** Empty without the option. Reads the file only once, because it may be a pipe. */
     public Optional<Pkcs11Url> url() {
-        if (value.isEmpty()) {
-            return Optional.empty();
+        if (read == null && !value.isEmpty()) {
+            read = urlIn(value)
+                    .orElseThrow(() -> new CommandFailure("--key: the file " + value + " holds no pkcs11:// URL"));
         }
-        return Optional.of(urlIn(value)
-                .orElseThrow(() -> new CommandFailure("--key: the file " + value + " holds no pkcs11:// URL")));
+        return Optional.ofNullable(read);
     }
 
     /** The URL itself, or that in this file. Empty if the file holds something else. */

@@ -1,6 +1,5 @@
 package io.zitipekko.command;
 
-import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -29,13 +28,13 @@ public final class KnownHomes {
 
     /** A service may have no home directory, and must start all the same. */
     public static void add(Path home) {
-        Path folder = SavedLogin.folder().toAbsolutePath().resolve(FOLDER);
+        Path folder = Invocation.logins().toAbsolutePath().resolve(FOLDER);
         try {
             Path real = home.toRealPath();
             if (folder.startsWith(real) || !isOwn(folder)) {
                 return;
             }
-            List<Path> known = in(SavedLogin.folder());
+            List<Path> known = in(Invocation.logins());
             for (Path other : known.size() < FEW ? List.<Path>of() : known) {
                 if (Files.notExists(other)) {
                     Files.deleteIfExists(file(folder, other));

@@ -43,6 +43,8 @@ import io.zitipekko.transport.provider.NativeCryptography;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.engine.EngineSignatures;
 import io.zitipekko.version.ProductVersion;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
@@ -167,6 +169,14 @@ public final class Main {
             EnvironmentProxy.install(System.getenv());
         }
         return commandLineFor(args).execute(args);
+    }
+
+    /** Runs one command with its own streams and logins, and leaves the log and the proxy of the process as they are. */
+    public static int run(Invocation invocation, String... args) {
+        return invocation.during(() -> commandLineFor(args)
+                .setOut(new PrintWriter(Invocation.out(), true, StandardCharsets.UTF_8))
+                .setErr(new PrintWriter(Invocation.err(), true, StandardCharsets.UTF_8))
+                .execute(args));
     }
 
     private static boolean isVerbose(String[] args) {

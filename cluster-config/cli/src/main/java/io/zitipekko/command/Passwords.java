@@ -3,17 +3,12 @@ package io.zitipekko.command;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Asks for passwords, so that users need not write them on the command line, where other users of the machine could see them. */
 public final class Passwords {
-    /** Shared by all questions, because a reader buffers more text than the line that it returns. */
-    private static @Nullable BufferedReader input;
-
     private Passwords() {}
 
     /**
@@ -40,19 +35,17 @@ public final class Passwords {
                         + " after the password, if you pipe both)");
     }
 
-    private static synchronized @Nullable String answer(String prompt) {
-        Console console = System.console();
+    private static @Nullable String answer(String prompt) {
+        Console console = Invocation.console();
         if (console != null) {
             char[] typed = console.readPassword("%s: ", prompt);
             return typed == null ? null : new String(typed);
         }
-        if (input == null) {
-            input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        }
+        BufferedReader input = Invocation.lines();
         try {
             if (!input.ready()) {
                 // Otherwise nobody would know why the command waits.
-                System.err.println(prompt + " (reading from standard input):");
+                Invocation.err().println(prompt + " (reading from standard input):");
             }
             return input.readLine();
         } catch (IOException e) {

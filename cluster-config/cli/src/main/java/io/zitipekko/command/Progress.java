@@ -38,7 +38,7 @@ public final class Progress implements AutoCloseable {
 
     /** @param work what is going on, e.g. {@code importing} */
     public static Progress of(String work) {
-        Progress progress = new Progress(work, System.err);
+        Progress progress = new Progress(work, Invocation.err());
         if (isTerminal()) {
             progress.drawLater(System.nanoTime(), QUIET_MILLIS);
         }
@@ -55,7 +55,7 @@ public final class Progress implements AutoCloseable {
 
     /** Java knows only whether standard input and output are a terminal. Linux tells it for standard error, too. */
     private static boolean isTerminal() {
-        if (System.console() == null || "dumb".equals(System.getenv("TERM"))) {
+        if (Invocation.console() == null || "dumb".equals(System.getenv("TERM"))) {
             return false;
         }
         try {
@@ -91,7 +91,7 @@ public final class Progress implements AutoCloseable {
     /** Prints a line to standard output, above the progress. */
     public synchronized void println(String line) {
         erase();
-        System.out.println(TerminalText.lines(line));
+        Invocation.out().println(TerminalText.lines(line));
     }
 
     private void drawLater(long started, long millis) {

@@ -15,9 +15,9 @@ public final class TableOutput {
 
     public void print(Table table) {
         if (csv) {
-            table.printCsv(System.out);
+            table.printCsv(Invocation.out());
         } else {
-            table.print(System.out);
+            table.print(Invocation.out());
         }
     }
 }

@@ -19,7 +19,7 @@ public final class TokenFile {
      * output, which gets nothing but this text.
      */
     public static PrintStream linesBeside(Path file) {
-        return WholeFile.isDevice(file) ? System.err : System.out;
+        return WholeFile.isDevice(file) ? Invocation.err() : Invocation.out();
     }
 
     /**

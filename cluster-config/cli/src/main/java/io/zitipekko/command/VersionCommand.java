@@ -14,11 +14,12 @@ final class VersionCommand implements Runnable {
 
     @Override
     public void run() {
-        System.out.println("ziti-pekko " + ProductVersion.OWN);
+        Invocation.out().println("ziti-pekko " + ProductVersion.OWN);
         if (verbose) {
-            System.out.println("compatible with OpenZiti " + ProductVersion.COMPATIBLE_WITH);
-            System.out.println("Java " + Runtime.version() + " on " + System.getProperty("os.name") + " "
-                    + System.getProperty("os.arch"));
+            Invocation.out().println("compatible with OpenZiti " + ProductVersion.COMPATIBLE_WITH);
+            Invocation.out()
+                    .println("Java " + Runtime.version() + " on " + System.getProperty("os.name") + " "
+                            + System.getProperty("os.arch"));
         }
     }
 }

@@ -4,13 +4,18 @@ import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 
 /** A root, an intermediate and leaves for tests. Their keys are EC keys, because these are quick to create. */
 public final class TestPki {
@@ -37,6 +42,23 @@ public final class TestPki {
 
     public TrustAnchors intermediateOnly() {
         return TrustAnchors.of(List.of(intermediate.certificate()));
+    }
+
+    /** For a server of the JDK on localhost. */
+    public SSLContext server() throws GeneralSecurityException, IOException {
+        KeyPair keys = KeyPairs.p256();
+        X509Certificate leaf = root.issueServer(
+                CertificateSubject.of(
+                        "server", keys.getPublic(), AlternativeNames.hosts(List.of("localhost"), List.of())),
+                YEAR);
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        store.setKeyEntry("server", keys.getPrivate(), new char[0], new X509Certificate[] {leaf});
+        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        managers.init(store, new char[0]);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(managers.getKeyManagers(), null, null);
+        return context;
     }
 
     /** An identity with EC keys that can dial and listen on localhost. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.zitipekko.transport.UncaughtExceptions;
 import io.zitipekko.transport.eventloop.EventLoopConfigurator;
 import java.io.IOException;
 import java.net.BindException;
@@ -184,6 +185,7 @@ class SocketStageTest {
 
     @Test
     void aStageThatInterruptsItsThreadDoesNotEndTheSelector() throws Exception {
+        UncaughtExceptions.expect("socket-stage-", InterruptedException.class);
         accepted.flow()
                 .join(Flow.of(ByteString.class).map(data -> {
                     Thread.currentThread().interrupt();

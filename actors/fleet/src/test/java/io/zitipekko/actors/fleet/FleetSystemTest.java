@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import io.zitipekko.transport.UncaughtExceptions;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.SpiffeId;
 import java.io.NotSerializableException;
@@ -86,6 +87,7 @@ class FleetSystemTest {
         ActorSystem<Void> system = start(Behaviors.empty(), "127.0.0.1");
         CompletionStage<Done> ended = FleetSystem.whenEnded(system);
 
+        UncaughtExceptions.expect(system.name(), StackOverflowError.class);
         system.executionContext().execute(() -> {
             throw new StackOverflowError("thrown by a test");
         });

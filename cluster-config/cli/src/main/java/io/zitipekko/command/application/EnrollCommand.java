@@ -1,6 +1,7 @@
 package io.zitipekko.command.application;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.TokenFile;
@@ -149,8 +150,8 @@ public class EnrollCommand implements Runnable {
         // Earlier releases ignored the option here. A mistyped URL may have a PIN, and must neither pass nor be
         // printed.
         if (!key.contains("pkcs11") && !key.contains("pin=") && !new File(key).canRead()) {
-            System.err.println(
-                    "--key is ignored, because " + key + " cannot be read. The identity file gets a new key.");
+            Invocation.err()
+                    .println("--key is ignored, because " + key + " cannot be read. The identity file gets a new key.");
             return Optional.empty();
         }
         return KeyOption.urlIn(key);
@@ -164,7 +165,7 @@ public class EnrollCommand implements Runnable {
         try {
             Files.deleteIfExists(source);
         } catch (IOException e) {
-            System.err.println(source + " cannot be deleted: " + Explanation.of(e));
+            Invocation.err().println(source + " cannot be deleted: " + Explanation.of(e));
         }
     }
 }

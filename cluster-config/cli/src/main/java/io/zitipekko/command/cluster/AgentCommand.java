@@ -2,6 +2,7 @@ package io.zitipekko.command.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.logging.SetLogLevelCommand;
 import io.zitipekko.node.agent.AgentFolder;
@@ -65,9 +66,9 @@ public final class AgentCommand {
         }
 
         void print(JsonNode answer) {
-            System.out.println("success");
+            Invocation.out().println("success");
             if (answer.has("note")) {
-                System.out.println(answer.path("note").asText());
+                Invocation.out().println(answer.path("note").asText());
             }
         }
     }
@@ -139,7 +140,7 @@ public final class AgentCommand {
 
         @Override
         void print(JsonNode answer) {
-            MemberTable.of(answer).print(System.out);
+            MemberTable.of(answer).print(Invocation.out());
         }
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.controller.raft.ratis.SoleMember;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.TableOutput;
@@ -77,7 +78,7 @@ public final class OpsCommand {
         @Override
         public void run() {
             send("POST", "add-member", body().put("address", address).put("isVoter", hasVote()));
-            System.out.println("asked the controller to join: check its progress with 'ops cluster list'");
+            Invocation.out().println("asked the controller to join: check its progress with 'ops cluster list'");
         }
     }
 
@@ -89,7 +90,7 @@ public final class OpsCommand {
         @Override
         public void run() {
             send("POST", "remove-member", body().put("id", id));
-            System.out.println("success");
+            Invocation.out().println("success");
         }
     }
 
@@ -123,7 +124,7 @@ public final class OpsCommand {
         @Override
         public void run() {
             send("POST", "transfer-leadership", body().put("newLeaderId", id));
-            System.out.println("success");
+            Invocation.out().println("success");
         }
     }
 
@@ -145,24 +146,26 @@ public final class OpsCommand {
         public void run() {
             ControllerConfig config = ControllerConfigReader.read(file);
             SoleMember.End end = ClusterRecovery.end(config);
-            System.out.println("last Raft entry: term " + end.election() + ", index " + end.change()
-                    + ", " + end.writtenAt().truncatedTo(ChronoUnit.SECONDS)
-                    + ". If several controllers survived, recover the one with the highest term, then the highest"
-                    + " index");
-            System.err.println(
-                    "WARNING: this is a last resort. If you can restart a majority of the controllers, do that"
+            Invocation.out()
+                    .println("last Raft entry: term " + end.election() + ", index " + end.change()
+                            + ", " + end.writtenAt().truncatedTo(ChronoUnit.SECONDS)
+                            + ". If several controllers survived, recover the one with the highest term, then the highest"
+                            + " index");
+            Invocation.err()
+                    .println("WARNING: this is a last resort. If you can restart a majority of the controllers, do that"
                             + " instead.\nAfter recovery, never start the other controllers with their current data: they"
                             + " would form a second cluster with the same name. Empty their data directories, then add them"
                             + " again.");
             if (!yes) {
-                Console console = System.console();
+                Console console = Invocation.console();
                 String answer = console == null ? null : console.readLine("Continue? Type 'yes': ");
                 if (!"yes".equals(answer)) {
                     throw new CommandFailure("aborted, nothing changed (without a terminal, confirm with --yes)");
                 }
             }
             ClusterRecovery.run(config);
-            System.out.println("this controller is now the only cluster member: start it, then add the others again");
+            Invocation.out()
+                    .println("this controller is now the only cluster member: start it, then add the others again");
         }
     }
 }

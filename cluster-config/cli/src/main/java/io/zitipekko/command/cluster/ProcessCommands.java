@@ -1,6 +1,7 @@
 package io.zitipekko.command.cluster;
 
 import io.zitipekko.command.AgentTarget;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
@@ -16,7 +17,7 @@ final class ProcessCommands {
     private ProcessCommands() {}
 
     private static void print(String answer) {
-        System.out.println(TerminalText.lines(answer.stripTrailing()));
+        Invocation.out().println(TerminalText.lines(answer.stripTrailing()));
     }
 
     @Command(name = "list", description = "List the controllers and routers that run on this machine.")

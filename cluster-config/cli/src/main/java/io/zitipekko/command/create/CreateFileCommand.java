@@ -1,6 +1,7 @@
 package io.zitipekko.command.create;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.WithoutLogin;
@@ -52,7 +53,7 @@ public final class CreateFileCommand {
         void write(String text) {
             // OpenZiti's scripts name the default.
             if (file.toString().isEmpty() || file.toString().equalsIgnoreCase("stdout")) {
-                System.out.print(text);
+                Invocation.out().print(text);
                 return;
             }
             if (Files.exists(file) && !WholeFile.isDevice(file)) {
@@ -171,7 +172,7 @@ public final class CreateFileCommand {
             }
             TransportAddress own = address("--address", address.isEmpty() ? "localhost:3022" : address);
             MinimalConfigs.unreachable(own, List.of(ctrl))
-                    .ifPresent(warning -> System.err.println("warning: " + warning));
+                    .ifPresent(warning -> Invocation.err().println("warning: " + warning));
             output.write(MinimalConfigs.router(name, own, ctrl, tunneler));
         }
     }

@@ -14,6 +14,7 @@ import com.nimbusds.openid.connect.sdk.Nonce;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,10 +65,11 @@ record BrowserLogin(URI redirect, Consumer<URI> browser, InputStream pasted) {
     static BrowserLogin alsoElsewhere() {
         Consumer<URI> browser = page -> {
             SystemBrowser.show(page);
-            System.err.println("If the browser is on another machine, it ends at a localhost URL that does not load:"
-                    + " paste that URL here.");
+            Invocation.err()
+                    .println("If the browser is on another machine, it ends at a localhost URL that does not load:"
+                            + " paste that URL here.");
         };
-        return new BrowserLogin(new BrowserLogin().redirect(), browser, System.in);
+        return new BrowserLogin(new BrowserLogin().redirect(), browser, Invocation.in());
     }
 
     String token(ExternalProvider provider) {
@@ -144,7 +146,7 @@ record BrowserLogin(URI redirect, Consumer<URI> browser, InputStream pasted) {
             return Optional.of(URI.create(redirect + query.group(1)));
         }
         if (!line.isEmpty()) {
-            System.err.println("that is not the URL (expected: " + redirect + "?...): paste it again");
+            Invocation.err().println("that is not the URL (expected: " + redirect + "?...): paste it again");
         }
         return Optional.empty();
     }

@@ -2,6 +2,7 @@ package io.zitipekko.command.credentials;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.management.ManagementClient;
@@ -109,9 +110,9 @@ public final class CredentialOptions {
 
     private static String code(OneTimeCodeRequest request) {
         if (request.attempt() > 1) {
-            System.err.println("invalid TOTP code");
+            Invocation.err().println("invalid TOTP code");
         } else {
-            request.newAuthenticator().ifPresent(app -> System.err.println(new AuthenticatorSetup(app).text()));
+            request.newAuthenticator().ifPresent(app -> Invocation.err().println(new AuthenticatorSetup(app).text()));
         }
         return Passwords.askCode("TOTP code");
     }
@@ -121,7 +122,7 @@ public final class CredentialOptions {
             return TokenFile.read(tokenFile);
         }
         JsonNode signers = new ManagementClient(url, List.of(), tls).signers();
-        if (!browser && !device && System.console() == null) {
+        if (!browser && !device && Invocation.console() == null) {
             throw new CommandFailure("the controller also requires a JWT from the external signer '"
                     + chosen(signers, wanted).path("name").asText()
                     + "', and there is no terminal: add -e FILE, --browser or --device");

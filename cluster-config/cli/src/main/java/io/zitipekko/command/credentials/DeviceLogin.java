@@ -7,6 +7,7 @@ import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.transport.refusal.PlainText;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -42,8 +43,9 @@ final class DeviceLogin {
                 || begun.text("user_code").isBlank()) {
             throw noCode(provider, "the response lacks device_code, user_code or verification_uri");
         }
-        System.err.println("log in on any device at:\n  " + page.get() + "\nwith the code:\n  "
-                + PlainText.of(begun.text("user_code")));
+        Invocation.err()
+                .println("log in on any device at:\n  " + page.get() + "\nwith the code:\n  "
+                        + PlainText.of(begun.text("user_code")));
         DeviceCodeGrant grant = new DeviceCodeGrant(new DeviceCode(begun.text("device_code")));
         Instant end = Instant.now().plusSeconds(begun.json().path("expires_in").asInt(USUAL_LIFETIME_SECONDS));
         long pause = Math.max(0, begun.json().path("interval").asInt(USUAL_PAUSE_SECONDS));

@@ -1,6 +1,8 @@
 package io.zitipekko.command.credentials;
 
+import io.zitipekko.command.Invocation;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +17,14 @@ public final class SystemBrowser {
 
     /** Prints the URL, too, for machines without a browser. */
     static void show(URI page) {
-        System.err.println(PROMPT + "\n  " + page);
+        Invocation.err().println(PROMPT + "\n  " + page);
         open(page.toString());
     }
 
     public static void open(String page) {
         List<String> command =
                 command(page, System.getenv(), System.getProperty("os.name", ""), System.getProperty("user.name", ""));
+        PrintStream err = Invocation.err();
         try {
             CompletionStage<Process> opener = new ProcessBuilder(command)
                     .redirectErrorStream(true)
@@ -30,11 +33,11 @@ public final class SystemBrowser {
                     .onExit();
             opener.thenAccept(ended -> {
                 if (ended.exitValue() != 0) {
-                    System.err.println("(could not open a browser: open the URL yourself)");
+                    err.println("(could not open a browser: open the URL yourself)");
                 }
             });
         } catch (IOException e) {
-            System.err.println("(could not open a browser: " + command.get(0) + " is not available)");
+            err.println("(could not open a browser: " + command.get(0) + " is not available)");
         }
     }
 

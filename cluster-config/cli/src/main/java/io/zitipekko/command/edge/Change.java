@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -67,10 +68,11 @@ public abstract class Change implements Runnable {
 
     /** Tells the user about the change. */
     protected void report(JsonNode answer, String collection) {
-        System.out.println(
-                json.isRequested()
-                        ? JsonOutput.text(answer)
-                        : "changed " + Creation.one(collection) + " " + TerminalText.line(entity));
+        Invocation.out()
+                .println(
+                        json.isRequested()
+                                ? JsonOutput.text(answer)
+                                : "changed " + Creation.one(collection) + " " + TerminalText.line(entity));
     }
 
     protected void addNameAndTags(ObjectNode fields) {

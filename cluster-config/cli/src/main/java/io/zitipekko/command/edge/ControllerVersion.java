@@ -1,6 +1,7 @@
 package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -18,13 +19,13 @@ final class ControllerVersion implements Runnable {
     public void run() {
         JsonNode answer = SavedLogin.load().client().call("GET", "version", null);
         if (json.isRequested()) {
-            System.out.println(JsonOutput.text(answer));
+            Invocation.out().println(JsonOutput.text(answer));
             return;
         }
         Table table = new Table("VERSION", "REVISION", "BUILT", "RUNTIME");
         table.add(Stream.of("version", "revision", "buildDate", "runtimeVersion")
                 .map(field -> answer.path("data").path(field).asText(""))
                 .toArray(String[]::new));
-        table.print(System.out);
+        table.print(Invocation.out());
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.TerminalText;
@@ -35,7 +36,7 @@ public abstract class Creation implements Runnable {
     @Mixin
     JsonOutput json = new JsonOutput();
 
-    private PrintStream lines = System.out;
+    private PrintStream lines = Invocation.out();
 
     /** The new entity's name. */
     public static final class Named {
@@ -113,7 +114,7 @@ public abstract class Creation implements Runnable {
 
     /** Prints a line for people. Programs that asked for JSON get only JSON on standard output. */
     protected void say(String line) {
-        (json.isRequested() ? System.err : lines).println(TerminalText.line(line));
+        (json.isRequested() ? Invocation.err() : lines).println(TerminalText.line(line));
     }
 
     protected ManagementClient client() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.Subcommands;
@@ -36,7 +37,7 @@ public final class DbCommand {
         }
 
         void print(JsonNode answer, String text) {
-            System.out.println(json.isRequested() ? JsonOutput.text(answer) : TerminalText.lines(text));
+            Invocation.out().println(json.isRequested() ? JsonOutput.text(answer) : TerminalText.lines(text));
         }
     }
 

@@ -2,6 +2,7 @@ package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -64,16 +65,18 @@ final class PolicyAdvisorCommand {
                         all(login, collection + "/" + one.path("id").asText() + "/" + partners);
                 others.forEach(other -> print(login, collection, one, other, false));
                 if (others.isEmpty() && !json.isRequested()) {
-                    System.out.println("ERROR: " + one.path("name").asText()
-                            + "\n  - no service policy links it to any " + partners + "\n");
+                    Invocation.out()
+                            .println("ERROR: " + one.path("name").asText() + "\n  - no service policy links it to any "
+                                    + partners + "\n");
                 }
             }
         }
 
         private void explain() {
             if (!quiet && !json.isRequested()) {
-                System.out.println(
-                        """
+                Invocation.out()
+                        .println(
+                                """
                         STATUS: identity (its edge routers) -> service (its edge routers) Common Routers: (online/all) Dial: Y or N Bind: Y or N
                         The server behind a host is tried only if you name both the identity and the service.
                         """);
@@ -100,7 +103,7 @@ final class PolicyAdvisorCommand {
                                         + URLEncoder.encode(service.path("id").asText(), StandardCharsets.UTF_8))
                                 .path("steps")
                         : MissingNode.getInstance();
-                System.out.println(result(advice, identity, steps));
+                Invocation.out().println(result(advice, identity, steps));
             }
         }
 

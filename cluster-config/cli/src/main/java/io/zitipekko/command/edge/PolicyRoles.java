@@ -2,6 +2,7 @@ package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
 import java.util.List;
@@ -56,13 +57,14 @@ public abstract class PolicyRoles {
                                 .isEmpty()) {
                     continue;
                 }
-                System.err.println("warning: the policy selects no " + side.collection.replace('-', ' ')
-                        + (checks ? ", so it checks no device: " : ", so it has no effect yet: ")
-                        + (roles.isEmpty() ? "it has no " + side.field : "none matches " + roles));
+                Invocation.err()
+                        .println("warning: the policy selects no " + side.collection.replace('-', ' ')
+                                + (checks ? ", so it checks no device: " : ", so it has no effect yet: ")
+                                + (roles.isEmpty() ? "it has no " + side.field : "none matches " + roles));
             }
         } catch (ManagementException e) {
             // The policy is stored, so the command must not fail.
-            System.err.println("warning: cannot check what the policy selects: " + e.getMessage());
+            Invocation.err().println("warning: cannot check what the policy selects: " + e.getMessage());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zitipekko.command.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -26,10 +27,11 @@ final class ShowCommand {
             ManagementClient client = SavedLogin.load().client();
             JsonNode answer = client.call("GET", collection + "/" + client.resolve(collection, name), null);
             JsonNode value = answer.path("data").path(field);
-            System.out.println(
-                    json.isRequested()
-                            ? JsonOutput.text(answer)
-                            : value.isMissingNode() ? "null" : JsonOutput.text(value));
+            Invocation.out()
+                    .println(
+                            json.isRequested()
+                                    ? JsonOutput.text(answer)
+                                    : value.isMissingNode() ? "null" : JsonOutput.text(value));
         }
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.command.fabric;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.Change;
@@ -61,7 +62,7 @@ public final class FabricChange {
                     .put("down", down)
                     .put("staticCost", cost);
             JsonNode answer = client.patch("links", client.resolve("links", id), fields.body());
-            System.out.println(json.isRequested() ? JsonOutput.text(answer) : "changed link " + id);
+            Invocation.out().println(json.isRequested() ? JsonOutput.text(answer) : "changed link " + id);
         }
     }
 

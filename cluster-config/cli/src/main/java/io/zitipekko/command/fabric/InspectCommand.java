@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.TerminalText;
@@ -81,12 +82,13 @@ public final class InspectCommand implements Callable<Integer> {
         ManagementClient client = SavedLogin.load().client().inFabric().withoutEffect();
         JsonNode answer = Progress.during("asking the nodes", () -> client.call("POST", "inspections", request));
         if (json.isRequested()) {
-            System.out.println(JsonOutput.text(answer));
+            Invocation.out().println(JsonOutput.text(answer));
         } else {
             for (JsonNode value : answer.path("values")) {
                 print(value.path("appId").asText() + "." + value.path("name").asText(), text(value.path("value")));
             }
-            answer.path("errors").forEach(error -> System.err.println("ERROR " + TerminalText.line(error.asText())));
+            answer.path("errors")
+                    .forEach(error -> Invocation.err().println("ERROR " + TerminalText.line(error.asText())));
         }
         if (answer.path("values").isEmpty() && answer.path("errors").isEmpty()) {
             throw new CommandFailure(
@@ -146,9 +148,9 @@ public final class InspectCommand implements Callable<Integer> {
             // A router chooses this name, so it must not lead to another folder or a hidden file.
             Path file = Path.of(name.replaceAll("^\\.|[^\\w.-]", "_"));
             PkiFolder.write(file, text.stripTrailing() + "\n", "rw-------");
-            System.out.println("written to " + file);
+            Invocation.out().println("written to " + file);
         } else {
-            System.out.println(TerminalText.line(name) + "\n" + TerminalText.lines(text.stripTrailing()) + "\n");
+            Invocation.out().println(TerminalText.line(name) + "\n" + TerminalText.lines(text.stripTrailing()) + "\n");
         }
     }
 }

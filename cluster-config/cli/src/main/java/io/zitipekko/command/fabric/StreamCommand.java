@@ -3,6 +3,7 @@ package io.zitipekko.command.fabric;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -27,7 +28,7 @@ public final class StreamCommand {
     /** Lets {@code printer} read a channel, and a new one whenever the access token expires. */
     static void follow(Consumer<ManagementChannel> printer) {
         RefreshingLogin login = new RefreshingLogin(SavedLogin.load());
-        while (!System.out.checkError()) {
+        while (!Invocation.out().checkError()) {
             // If no channel can be opened, another attempt would fail, too.
             ManagementChannel channel = login.get().channel();
             try (channel) {
@@ -143,10 +144,10 @@ public final class StreamCommand {
             if (!Results.isSuccess(answer)) {
                 throw new ManagementException("the controller refused the event subscription: " + answer.bodyText());
             }
-            while (!System.out.checkError()) {
+            while (!Invocation.out().checkError()) {
                 Message message = channel.next();
                 if (message.contentType() == ManagementContentType.STREAM_EVENTS_EVENT) {
-                    System.out.println(message.bodyText());
+                    Invocation.out().println(message.bodyText());
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.fabric;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.SwitchOption;
 import io.zitipekko.command.TerminalText;
@@ -38,10 +39,10 @@ final class StreamTraces implements Runnable {
         byte[] request = request().toByteArray();
         StreamCommand.follow(channel -> {
             channel.send(ManagementContentType.STREAM_TRACES_REQUEST, request);
-            while (!System.out.checkError()) {
+            while (!Invocation.out().checkError()) {
                 Message message = channel.next();
                 if (message.contentType() == ManagementContentType.STREAM_TRACES_EVENT) {
-                    System.out.println(line(ManagementChannel.read(ChannelMessage.parser(), message)));
+                    Invocation.out().println(line(ManagementChannel.read(ChannelMessage.parser(), message)));
                 }
             }
         });
@@ -126,8 +127,10 @@ final class StreamTraces implements Runnable {
                 if (!Results.isSuccess(answer)) {
                     throw new CommandFailure("the controller refused: " + answer.bodyText());
                 }
-                System.out.println(TerminalText.lines(
-                        (answer.bodyText().strip() + "\ntracing is " + (request.getEnable() ? "on" : "off")).strip()));
+                Invocation.out()
+                        .println(TerminalText.lines(
+                                (answer.bodyText().strip() + "\ntracing is " + (request.getEnable() ? "on" : "off"))
+                                        .strip()));
             }
         }
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.AllowedNamesOption;
 import io.zitipekko.command.Formerly;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -53,6 +54,6 @@ final class CreateFleet implements Runnable {
         allowedNames.addTo(body);
         JsonNode made = SavedLogin.load().client().fabric("POST", "fleets", body);
         FleetToken.print(made.path("enrollmentJwt").asText(""), jwt);
-        System.err.println("fleet " + name + " accepts up to " + limit + " routers; its token expires at " + end);
+        Invocation.err().println("fleet " + name + " accepts up to " + limit + " routers; its token expires at " + end);
     }
 }

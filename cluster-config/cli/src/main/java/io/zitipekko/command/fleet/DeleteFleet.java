@@ -1,6 +1,7 @@
 package io.zitipekko.command.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import picocli.CommandLine.Command;
@@ -28,12 +29,13 @@ final class DeleteFleet implements Runnable {
                 for (JsonNode router : page) {
                     // Another administrator may have deleted it meanwhile.
                     client.deleteIfPresent("edge-routers", router.path("id").asText());
-                    System.out.println("deleted router " + router.path("name").asText());
+                    Invocation.out()
+                            .println("deleted router " + router.path("name").asText());
                 }
                 page = client.fabric("GET", path + "/routers?limit=500", null);
             }
         }
         client.fabric("DELETE", path, null);
-        System.out.println("deleted fleet " + fleet);
+        Invocation.out().println("deleted fleet " + fleet);
     }
 }

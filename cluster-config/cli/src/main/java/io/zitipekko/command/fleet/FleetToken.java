@@ -3,6 +3,7 @@ package io.zitipekko.command.fleet;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
@@ -18,9 +19,9 @@ final class FleetToken {
     /** Writes the token to the file of {@code -o}, or else to standard output. */
     static void print(String jwt, JwtOutput output) {
         if (output.isRequested()) {
-            output.write(jwt, System.err::println);
+            output.write(jwt, Invocation.err()::println);
         } else {
-            System.out.println(jwt);
+            Invocation.out().println(jwt);
         }
     }
 
@@ -66,7 +67,7 @@ final class FleetToken {
         public void run() {
             ManagementClient client = SavedLogin.load().client();
             client.fabric("DELETE", NamedFleet.path(client, fleet) + "/token", null);
-            System.out.println("revoked the enrollment token of fleet " + fleet);
+            Invocation.out().println("revoked the enrollment token of fleet " + fleet);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.command.fleet;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
 import io.zitipekko.command.Formerly;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.edge.login.RefreshingLogin;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -66,7 +67,7 @@ abstract class RollingCommand implements Runnable {
             }
             operation.run(startOver);
         }
-        System.out.println(kind().text + " of fleet " + fleet + " is complete");
+        Invocation.out().println(kind().text + " of fleet " + fleet + " is complete");
     }
 
     private static void sleep(Duration time) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.AllowedNamesOption;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
@@ -62,6 +63,6 @@ final class UpdateFleet implements Runnable {
         }
         ManagementClient client = SavedLogin.load().client();
         client.fabric("PATCH", NamedFleet.path(client, fleet), body);
-        System.out.println("updated fleet " + fleet);
+        Invocation.out().println("updated fleet " + fleet);
     }
 }

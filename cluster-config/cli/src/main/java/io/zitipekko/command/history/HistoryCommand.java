@@ -2,6 +2,7 @@ package io.zitipekko.command.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.TableOutput;
 import io.zitipekko.command.TerminalText;
@@ -81,8 +82,8 @@ public final class HistoryCommand implements Callable<Integer> {
     int print(Function<String, JsonNode> pages) {
         boolean forProgram = json.isRequested() || table.isCsv();
         HistoryOutput output = json.isRequested()
-                ? new HistoryOutput.Json(System.out)
-                : table.isCsv() ? new HistoryOutput.Csv(System.out) : new HistoryOutput.Text(System.out);
+                ? new HistoryOutput.Json(Invocation.out())
+                : table.isCsv() ? new HistoryOutput.Csv(Invocation.out()) : new HistoryOutput.Text(Invocation.out());
         Coverage coverage = new Coverage();
         long left = limit != null ? limit : forProgram ? Long.MAX_VALUE : ROWS_OF_A_TABLE;
         String cursor = "";
@@ -98,16 +99,16 @@ public final class HistoryCommand implements Callable<Integer> {
                 }
             }
             // An error means that the reader, such as 'head', has gone.
-        } while (more && left > 0 && !System.out.checkError());
+        } while (more && left > 0 && !Invocation.out().checkError());
         more |= left < 0;
         output.end(coverage, more);
-        if (System.out.checkError()) {
+        if (Invocation.out().checkError()) {
             throw new CommandFailure("the output is incomplete, because it could not be written");
         }
         if (!json.isRequested()) {
-            coverage.notes().map(TerminalText::line).forEach(System.err::println);
+            coverage.notes().map(TerminalText::line).forEach(Invocation.err()::println);
             if (more) {
-                System.err.println("There are older records: raise --limit to see them.");
+                Invocation.err().println("There are older records: raise --limit to see them.");
             }
         }
         return coverage.isComplete() ? 0 : INCOMPLETE;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.JoinUrl;
@@ -96,11 +97,11 @@ final class AddRuleCommand implements Runnable {
 
         String source = preset.equalsIgnoreCase("kubernetes") ? " --oidc-token-file FILE" : "";
         String quoted = Launcher.quoted(network);
-        System.out.println("added the join rule " + name + ". " + whereFrom(network) + " and runs one of:");
-        System.out.println("  ziti-pekko exec --network " + quoted + " --join " + name + source + " -- COMMAND");
-        System.out.println("  ziti-pekko up " + quoted + " --join " + name + source);
+        Invocation.out().println("added the join rule " + name + ". " + whereFrom(network) + " and runs one of:");
+        Invocation.out().println("  ziti-pekko exec --network " + quoted + " --join " + name + source + " -- COMMAND");
+        Invocation.out().println("  ziti-pekko up " + quoted + " --join " + name + source);
         if (roles.isEmpty()) {
-            System.out.println("The rule has no --role, so only policies for #all apply to its jobs.");
+            Invocation.out().println("The rule has no --role, so only policies for #all apply to its jobs.");
         }
     }
 

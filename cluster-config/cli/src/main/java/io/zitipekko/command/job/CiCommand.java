@@ -2,6 +2,7 @@ package io.zitipekko.command.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.Table;
@@ -76,7 +77,7 @@ public final class CiCommand {
                     .orElseThrow(() -> new CommandFailure("no join rule is named '" + TerminalText.line(name)
                             + "': see '" + Launcher.typed() + " ci list'"));
             client.delete(RULES, id);
-            System.out.println("removed the join rule " + name + " and its identities");
+            Invocation.out().println("removed the join rule " + name + " and its identities");
         }
     }
 }

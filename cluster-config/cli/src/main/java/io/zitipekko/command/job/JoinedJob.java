@@ -1,9 +1,11 @@
 package io.zitipekko.command.job;
 
+import io.zitipekko.command.Invocation;
 import io.zitipekko.sdk.ZitiException;
 import io.zitipekko.sdk.ZitiIdentityFile;
 import io.zitipekko.sdk.enroll.JobEnrollment;
 import io.zitipekko.transport.identity.Identity;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +20,7 @@ public final class JoinedJob {
     private static final Duration CHECK_EVERY = Duration.ofSeconds(30);
 
     private final ZitiIdentityFile identity;
+    private final PrintStream err = Invocation.err();
     private final Runnable forget;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private boolean left;
@@ -38,7 +41,7 @@ public final class JoinedJob {
         long wait = Duration.between(Instant.now(), end).toMillis();
         CompletableFuture.delayedExecutor(wait, TimeUnit.MILLISECONDS).execute(() -> {
             if (stopped.getCount() > 0) {
-                System.err.println("ziti-pekko: this job's identity expired at " + end
+                err.println("ziti-pekko: this job's identity expired at " + end
                         + ", and its connections are closed: a longer job needs a rule with a longer --lifetime");
                 then.run();
             }
@@ -56,7 +59,7 @@ public final class JoinedJob {
         try {
             while (!stopped.await(CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS)) {
                 if (isRemoved()) {
-                    System.err.println("ziti-pekko: this job's identity has been deleted or disabled");
+                    err.println("ziti-pekko: this job's identity has been deleted or disabled");
                     removed.run();
                     return;
                 }
@@ -101,7 +104,7 @@ public final class JoinedJob {
             forget.run();
             JobEnrollment.leave(identity);
         } catch (ZitiException e) {
-            System.err.println("ziti-pekko: this job's identity stays for ten more minutes, because " + e.getMessage());
+            err.println("ziti-pekko: this job's identity stays for ten more minutes, because " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
 import java.util.Locale;
@@ -27,7 +28,7 @@ final class PlanOutput {
     }
 
     static void println(String line) {
-        System.out.println(TerminalText.line(line));
+        Invocation.out().println(TerminalText.line(line));
     }
 
     static String count(long number, String one, String many) {
@@ -47,7 +48,8 @@ final class PlanOutput {
             println("");
         }
         // Scripts compare the output of a plan without changes.
-        Consumer<String> out = hasChanges() ? PlanOutput::println : line -> System.err.println(TerminalText.line(line));
+        Consumer<String> out =
+                hasChanges() ? PlanOutput::println : line -> Invocation.err().println(TerminalText.line(line));
         printGrants(out);
         if (isLifted()) {
             out.accept("Verification is lifted by identities that 'up' has not enrolled:");

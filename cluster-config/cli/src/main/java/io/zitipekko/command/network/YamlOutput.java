@@ -3,6 +3,7 @@ package io.zitipekko.command.network;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -98,8 +99,8 @@ final class YamlOutput {
     static void write(String text, @Nullable Path file) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (file == null) {
-            System.out.writeBytes(bytes);
-            if (System.out.checkError()) {
+            Invocation.out().writeBytes(bytes);
+            if (Invocation.out().checkError()) {
                 throw new CommandFailure("standard output cannot be written");
             }
             return;

@@ -1,6 +1,7 @@
 package io.zitipekko.command.ops;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.transport.identity.pem.WholeFile;
@@ -75,16 +76,16 @@ public final class ConfigureConsole implements Runnable {
             String before = SavedText.read(file, MAX_CONFIG);
             String after = binding.addTo(before, names, all || yes && names.isEmpty());
             if (verbose) {
-                System.out.println("options: " + binding.options());
+                Invocation.out().println("options: " + binding.options());
             }
             if (after.equals(before)) {
-                System.out.println(file + " already serves the console at /" + binding.path());
+                Invocation.out().println(file + " already serves the console at /" + binding.path());
                 return;
             }
             WholeFile.replace(file, after);
         } catch (IOException | YAMLException e) {
             throw new CommandFailure(file + " was not changed: " + Explanation.of(e), e);
         }
-        System.out.println(file + " now serves the console at /" + binding.path() + ": restart the controller");
+        Invocation.out().println(file + " now serves the console at /" + binding.path() + ": restart the controller");
     }
 }

@@ -2,6 +2,7 @@ package io.zitipekko.command.ops;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.Given;
 import io.zitipekko.management.ManagementClient;
@@ -90,8 +91,8 @@ final class TemporaryEntities implements AutoCloseable {
             try {
                 login.get().deleteIfPresent(one.collection(), one.id());
             } catch (ManagementException | CommandFailure e) {
-                System.err.println(
-                        "'" + one.name() + "' could not be deleted: " + TerminalText.line(Explanation.of(e)));
+                Invocation.err()
+                        .println("'" + one.name() + "' could not be deleted: " + TerminalText.line(Explanation.of(e)));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.ops;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.sdk.ZitiIdentityFile;
@@ -67,10 +68,11 @@ public final class UnwrapCommand implements Runnable {
             String value = part.value();
             if (value != null && value.startsWith(PEM)) {
                 PkiFolder.write(part.file(), value.substring(PEM.length()), part.permissions());
-                System.err.println(part.name() + " written to " + part.file());
+                Invocation.err().println(part.name() + " written to " + part.file());
             } else {
-                System.err.println(part.name() + " skipped: " + file
-                        + (value == null ? " has none" : " only refers to another file or device"));
+                Invocation.err()
+                        .println(part.name() + " skipped: " + file
+                                + (value == null ? " has none" : " only refers to another file or device"));
             }
         }
     }

@@ -3,6 +3,7 @@ package io.zitipekko.command.ops;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.config.ControllerConfig;
@@ -84,7 +85,7 @@ final class VerifyNetwork implements Callable<Integer> {
                                 : " (the node listens on port " + check.listening() + ", so this needs forwarding)"));
             }
         }
-        System.out.println(checks.size() + " addresses, " + failed + " unreachable");
+        Invocation.out().println(checks.size() + " addresses, " + failed + " unreachable");
         return failed == 0 ? 0 : 1;
     }
 

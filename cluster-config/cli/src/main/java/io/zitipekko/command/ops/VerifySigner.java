@@ -2,6 +2,7 @@ package io.zitipekko.command.ops;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.ProviderTokens;
 import io.zitipekko.command.edge.login.LoginFlags;
@@ -74,20 +75,21 @@ final class VerifySigner implements Runnable {
         print(tokens, "refresh token", "refresh_token", refreshToken);
         String token = tokens.forController();
         if (!authenticate) {
-            System.out.println(
-                    "the token has the signer's type and audience; --authenticate also tries it at the controller");
+            Invocation.out()
+                    .println(
+                            "the token has the signer's type and audience; --authenticate also tries it at the controller");
             return;
         }
         LoginFlags.Session session =
                 flags.logIn(site, new Credentials.ExternalToken(() -> CompletableFuture.completedStage(token)));
         session.login().endSession();
-        System.out.println("logged in to " + site.url() + TerminalText.line(session.about()) + ", and out again");
+        Invocation.out().println("logged in to " + site.url() + TerminalText.line(session.about()) + ", and out again");
     }
 
     private static void print(ProviderTokens tokens, String name, String member, boolean whole) {
-        System.out.println(name + ": " + TerminalText.line(tokens.claims(member)));
+        Invocation.out().println(name + ": " + TerminalText.line(tokens.claims(member)));
         if (whole && !tokens.token(member).isEmpty()) {
-            System.out.println("  " + TerminalText.line(tokens.token(member)));
+            Invocation.out().println("  " + TerminalText.line(tokens.token(member)));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.pki;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.transport.pki.KeyPairs;
 import io.zitipekko.transport.provider.NativeCryptography;
 import java.security.KeyPair;
@@ -45,7 +46,7 @@ final class CreateKey implements Runnable {
                     case "P384" -> KeyPairs.p384();
                     default -> throw new CommandFailure("--curve '" + curve + "' (expected: P256 or P384)");
                 };
-        System.out.println(where.open().addKey(issuer, name, keys.getPrivate()));
+        Invocation.out().println(where.open().addKey(issuer, name, keys.getPrivate()));
     }
 
     private KeyPair rsa() {

@@ -1,5 +1,6 @@
 package io.zitipekko.command.pki;
 
+import io.zitipekko.command.Invocation;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -71,7 +72,8 @@ final class CreateRequest implements Runnable {
                 .filter(part -> !part.getValue().isEmpty())
                 .map(part -> part.getKey() + "=" + Rdn.escapeValue(part.getValue()))
                 .collect(Collectors.joining(","));
-        System.out.println(
-                where.open().createRequest(issuer.isEmpty() ? key : issuer, key, file, new X500Principal(subject)));
+        Invocation.out()
+                .println(where.open()
+                        .createRequest(issuer.isEmpty() ? key : issuer, key, file, new X500Principal(subject)));
     }
 }

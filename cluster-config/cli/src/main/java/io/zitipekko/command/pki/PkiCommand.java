@@ -1,6 +1,7 @@
 package io.zitipekko.command.pki;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.WithoutLogin;
@@ -113,7 +114,7 @@ public final class PkiCommand {
         @Override
         public void run() {
             where.open().withToken(token.url()).createRoot(name, trustDomain);
-            System.out.println(where.open().chainFile(name, name));
+            Invocation.out().println(where.open().chainFile(name, name));
         }
     }
 
@@ -140,7 +141,7 @@ public final class PkiCommand {
         @Override
         public void run() {
             where.open().withToken(token.url()).createIntermediate(issuer, name, trustDomain);
-            System.out.println(where.open().chainFile(name, name));
+            Invocation.out().println(where.open().chainFile(name, name));
         }
     }
 
@@ -218,8 +219,9 @@ public final class PkiCommand {
 
         @Override
         public void run() {
-            System.out.println(
-                    folder().createServer(issuer, file(), name, names.hosts(), names.addresses(), spiffe.id()));
+            Invocation.out()
+                    .println(
+                            folder().createServer(issuer, file(), name, names.hosts(), names.addresses(), spiffe.id()));
         }
     }
 
@@ -227,7 +229,7 @@ public final class PkiCommand {
     static final class Client extends Leaf {
         @Override
         public void run() {
-            System.out.println(folder().createClient(issuer, file(), name, spiffe.id()));
+            Invocation.out().println(folder().createClient(issuer, file(), name, spiffe.id()));
         }
     }
 
@@ -238,8 +240,8 @@ public final class PkiCommand {
 
         @Override
         public void run() {
-            System.out.println(
-                    folder().createNode(issuer, file(), name, names.hosts(), names.addresses(), spiffe.id()));
+            Invocation.out()
+                    .println(folder().createNode(issuer, file(), name, names.hosts(), names.addresses(), spiffe.id()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.command.pki;
 
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.pki.IssuedCertificate;
 import io.zitipekko.pki.PkiException;
@@ -48,8 +49,8 @@ final class RenewCommand implements Runnable {
                     : names.orElse(CertificateNames.hosts(found.get(i).certificate()))
                             .and(further);
             var made = found.get(i).renew(wanted.hosts(), wanted.addresses(), spiffe.id());
-            System.out.println(
-                    files.get(i) + ": expires at " + made.getNotAfter().toInstant());
+            Invocation.out()
+                    .println(files.get(i) + ": expires at " + made.getNotAfter().toInstant());
         }
     }
 

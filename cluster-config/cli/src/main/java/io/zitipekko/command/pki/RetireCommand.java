@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TerminalText;
@@ -137,7 +138,7 @@ public final class RetireCommand implements Callable<Integer> {
             JsonNode each = report.path("dependents").path(i);
             table.add(each.path("kind").asText(), each.path("name").asText());
         }
-        table.print(System.out);
+        table.print(Invocation.out());
         if (count > MOST_SHOWN) {
             say("and " + (count - MOST_SHOWN) + " more, see -j");
         }
@@ -173,8 +174,9 @@ public final class RetireCommand implements Callable<Integer> {
                 }
             } catch (ManagementException e) {
                 failures++;
-                System.err.println(TerminalText.line(
-                        kind + " '" + each.path("name").asText() + "' is not renewed: " + e.getMessage()));
+                Invocation.err()
+                        .println(TerminalText.line(
+                                kind + " '" + each.path("name").asText() + "' is not renewed: " + e.getMessage()));
             }
         }
         if (!json.isRequested()) {
@@ -200,10 +202,10 @@ public final class RetireCommand implements Callable<Integer> {
                 each.path("name").asText(),
                 each.path("id").asText(),
                 each.path("expiresAt").asText("forever")));
-        table.print(System.out);
+        table.print(Invocation.out());
     }
 
     private static void say(String line) {
-        System.out.println(TerminalText.line(line));
+        Invocation.out().println(TerminalText.line(line));
     }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.pki;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.pki.CaRotation;
@@ -50,9 +51,10 @@ final class RotateCommand implements Runnable {
         }
         CaRotation rotation = new CaRotation(where.folder, name);
         List<Path> issued = from == null ? rotation.underIssuer(issuer, key) : rotation.toCopyIn(from);
-        System.out.println("new CA: " + where.open().chainFile(name, name));
-        issued.forEach(file -> System.out.println("reissued: " + file));
-        System.out.println("When every controller has the new CA, run: " + ProgramName.typed() + " pki retire "
-                + rotation.oldCertificate() + " --renew");
+        Invocation.out().println("new CA: " + where.open().chainFile(name, name));
+        issued.forEach(file -> Invocation.out().println("reissued: " + file));
+        Invocation.out()
+                .println("When every controller has the new CA, run: " + ProgramName.typed() + " pki retire "
+                        + rotation.oldCertificate() + " --renew");
     }
 }

@@ -34,8 +34,13 @@ final class ClusteredNetwork implements AutoCloseable, NetworkNodes {
 
     /** @param api the management API at the first controller */
     ClusteredNetwork(LocalNetwork api) {
+        this(api, NodeProcesses.ownProgram());
+    }
+
+    /** @param program the words that start this program */
+    ClusteredNetwork(LocalNetwork api, List<String> program) {
         this.home = api.home();
-        this.processes = new NodeProcesses(home.folder().resolve("logs"));
+        this.processes = new NodeProcesses(home.folder().resolve("logs"), program);
         this.api = api;
     }
 

@@ -25,11 +25,14 @@ final class NodeProcesses implements AutoCloseable {
             List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-Dfile.encoding=UTF-8");
 
     private final Path logs;
+    private final List<String> program;
     private final Map<String, Process> running = new LinkedHashMap<>();
     private boolean closed;
 
-    NodeProcesses(Path logs) {
+    /** @param program the words that start this program */
+    NodeProcesses(Path logs, List<String> program) {
         this.logs = logs;
+        this.program = program;
     }
 
     /**
@@ -42,7 +45,7 @@ final class NodeProcesses implements AutoCloseable {
             // Nobody would end this process.
             throw new NodeException("node " + name + " was not started, because the network is stopping");
         }
-        List<String> line = new ArrayList<>(Launcher.script().map(List::of).orElseGet(NodeProcesses::withOwnClassPath));
+        List<String> line = new ArrayList<>(program);
         line.addAll(List.of(command));
         try {
             Files.createDirectories(logs);
@@ -60,6 +63,10 @@ final class NodeProcesses implements AutoCloseable {
         } catch (IOException e) {
             throw new NodeException("node " + name + " cannot be started: " + Explanation.of(e), e);
         }
+    }
+
+    static List<String> ownProgram() {
+        return Launcher.script().map(List::of).orElseGet(NodeProcesses::withOwnClassPath);
     }
 
     private static List<String> withOwnClassPath() {

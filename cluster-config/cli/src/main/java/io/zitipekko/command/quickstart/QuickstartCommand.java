@@ -2,6 +2,7 @@ package io.zitipekko.command.quickstart;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
@@ -109,7 +110,7 @@ public final class QuickstartCommand implements Callable<Integer> {
     @Mixin
     LogOptions log = new LogOptions();
 
-    private final PrintStream out = System.out;
+    private final PrintStream out = Invocation.out();
     private long began;
     private int step;
 
@@ -145,7 +146,7 @@ public final class QuickstartCommand implements Callable<Integer> {
         try {
             StoreCopy.delete(folder);
         } catch (IOException e) {
-            System.err.println("ziti-pekko: " + folder + " cannot be removed: " + Explanation.of(e));
+            Invocation.err().println("ziti-pekko: " + folder + " cannot be removed: " + Explanation.of(e));
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.transport.text.ProgramName;
@@ -53,7 +54,7 @@ public final class RequestCommand implements Runnable {
         }
         ShownRequest request = new ShownRequest(answer);
         request.print("Made");
-        System.out.println("An approver can now run: " + ProgramName.typed() + " approve " + request.id());
-        System.out.println("'" + Launcher.typed() + " requests' shows the decision.");
+        Invocation.out().println("An approver can now run: " + ProgramName.typed() + " approve " + request.id());
+        Invocation.out().println("'" + Launcher.typed() + " requests' shows the decision.");
     }
 }

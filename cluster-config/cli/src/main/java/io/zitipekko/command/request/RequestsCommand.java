@@ -3,6 +3,7 @@ package io.zitipekko.command.request;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
@@ -38,7 +39,7 @@ public final class RequestsCommand implements Runnable {
         if (json.isRequested()) {
             json.printData(requests);
         } else if (requests.isEmpty() && !output.isCsv()) {
-            System.out.println("No requests.");
+            Invocation.out().println("No requests.");
         } else {
             output.print(Table.of(
                     ShownRequest.COLUMNS,

@@ -1,6 +1,7 @@
 package io.zitipekko.command.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.transport.text.DayDuration;
@@ -36,8 +37,9 @@ record ShownRequest(JsonNode json) {
                 ? "person '" + text("personName") + "'"
                 : "identity '" + text("identityName") + "'";
         String end = json.has("grantExpiresAt") ? ", until " + time("grantExpiresAt") : "";
-        System.out.println(TerminalText.line(verb + " request " + id() + ": " + holder + " to reach '"
-                + text("serviceName") + "' for " + duration() + end + ". Reason: " + text("reason")));
+        Invocation.out()
+                .println(TerminalText.line(verb + " request " + id() + ": " + holder + " to reach '"
+                        + text("serviceName") + "' for " + duration() + end + ". Reason: " + text("reason")));
     }
 
     private String duration() {

@@ -1,5 +1,6 @@
 package io.zitipekko.command.run;
 
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Progress;
@@ -63,13 +64,16 @@ final class BackupCommands {
             try (progress) {
                 StoreCopy.copy(data, target);
             }
-            System.out.println("backup written to " + target
-                    + "; to restore it, stop the controller and put this folder in place of " + data
-                    + ". In an HA cluster, never restore a single member: add it again with an empty data directory");
-            System.err.println("warning: this folder has only the data, which is useless without the PKI and the config"
-                    + " file: for one archive with all three, choose a name that ends in .zip");
+            Invocation.out()
+                    .println(
+                            "backup written to " + target
+                                    + "; to restore it, stop the controller and put this folder in place of " + data
+                                    + ". In an HA cluster, never restore a single member: add it again with an empty data directory");
+            Invocation.err()
+                    .println("warning: this folder has only the data, which is useless without the PKI and the config"
+                            + " file: for one archive with all three, choose a name that ends in .zip");
             if (target.toString().endsWith(".age")) {
-                System.err.println("warning: it is not encrypted: add --encrypt-to");
+                Invocation.err().println("warning: it is not encrypted: add --encrypt-to");
             }
         }
 
@@ -89,15 +93,17 @@ final class BackupCommands {
             try (progress) {
                 backup.writeTo(target, keys);
             }
-            backup.notes().forEach(note -> System.err.println("warning: " + note));
-            System.out.println("backup written to " + target
-                    + (keys.isPresent()
-                            ? ". It is encrypted: keep it and the private key on other machines"
-                            : ". It holds the network's private keys: keep it secret, on another machine, or use"
-                                    + " --encrypt-to"));
-            leftOut.forEach(key -> System.out.println("left out " + key + ": keep a copy offline"));
-            System.out.println("to restore it: " + command("controller restore", target) + " FOLDER"
-                    + (keys.isPresent() ? " --decrypt-with KEY-FILE" : ""));
+            backup.notes().forEach(note -> Invocation.err().println("warning: " + note));
+            Invocation.out()
+                    .println("backup written to " + target
+                            + (keys.isPresent()
+                                    ? ". It is encrypted: keep it and the private key on other machines"
+                                    : ". It holds the network's private keys: keep it secret, on another machine, or use"
+                                            + " --encrypt-to"));
+            leftOut.forEach(key -> Invocation.out().println("left out " + key + ": keep a copy offline"));
+            Invocation.out()
+                    .println("to restore it: " + command("controller restore", target) + " FOLDER"
+                            + (keys.isPresent() ? " --decrypt-with KEY-FILE" : ""));
         }
     }
 
@@ -135,19 +141,23 @@ final class BackupCommands {
             PrivateKeys keys = decryption.keys();
             Path file = Progress.during("restoring", () -> NetworkRestore.restore(archive, keys, folder));
             KnownHomes.add(folder);
-            System.out.println("restored to " + folder + ". Access that was revoked since the backup is valid again");
+            Invocation.out()
+                    .println("restored to " + folder + ". Access that was revoked since the backup is valid again");
             try {
                 if (ControllerConfigReader.readOnce(file).cluster().host().isPresent()) {
-                    System.out.println(
-                            "this controller was in an HA cluster: stop all other members for good, then run: "
+                    Invocation.out()
+                            .println("this controller was in an HA cluster: stop all other members for good, then run: "
                                     + command("ops cluster recover", file));
                 }
             } catch (ConfigException e) {
-                System.err.println("warning: " + e.getMessage());
+                Invocation.err().println("warning: " + e.getMessage());
             }
             ServerHome home = new ServerHome(folder);
-            System.out.println("start it with: "
-                    + (home.exists() ? command("server --home", home.folder()) : command("controller run", file)));
+            Invocation.out()
+                    .println("start it with: "
+                            + (home.exists()
+                                    ? command("server --home", home.folder())
+                                    : command("controller run", file)));
         }
     }
 

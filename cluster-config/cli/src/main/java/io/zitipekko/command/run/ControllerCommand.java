@@ -2,6 +2,7 @@ package io.zitipekko.command.run;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.Formerly;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Progress;
 import io.zitipekko.command.Table;
@@ -125,7 +126,7 @@ public final class ControllerCommand {
             Table table = new Table("SINCE THEN", "KIND", "ID", "NAME", "FIELDS");
             differences.forEach(
                     one -> table.add(one.change(), one.kind(), one.id(), one.name(), String.join(", ", one.fields())));
-            table.print(System.out);
+            table.print(Invocation.out());
         }
     }
 
@@ -160,10 +161,11 @@ public final class ControllerCommand {
                     : store;
             ModelImport.Result result = Progress.during(
                     "importing " + from, () -> Foreground.await(ControllerImport.run(config, from, Clock.systemUTC())));
-            result.counts().forEach((kind, count) -> System.out.printf(Locale.ROOT, "%7d  %s%n", count, kind));
-            result.notes().forEach(note -> System.out.println("note: " + note));
-            System.out.println(
-                    "imported from " + from + "; start with: " + ProgramName.typed() + " controller run " + file);
+            result.counts().forEach((kind, count) -> Invocation.out().printf(Locale.ROOT, "%7d  %s%n", count, kind));
+            result.notes().forEach(note -> Invocation.out().println("note: " + note));
+            Invocation.out()
+                    .println("imported from " + from + "; start with: " + ProgramName.typed() + " controller run "
+                            + file);
             return 0;
         }
     }
@@ -199,16 +201,18 @@ public final class ControllerCommand {
             ControllerConfig config = ControllerConfigReader.read(file);
             String name = user.isEmpty() ? Init.userName() : user;
             if (config.cluster().host().isPresent()) {
-                System.err.println(
-                        "this controller is in an HA cluster: the change needs quorum, so the other members must be"
-                                + " running");
+                Invocation.err()
+                        .println(
+                                "this controller is in an HA cluster: the change needs quorum, so the other members must be"
+                                        + " running");
             }
-            System.out.println(Foreground.await(PasswordReset.reset(
-                    config,
-                    name,
-                    Passwords.given("-p", password, "new password for " + name),
-                    removeMfa,
-                    Clock.systemUTC())));
+            Invocation.out()
+                    .println(Foreground.await(PasswordReset.reset(
+                            config,
+                            name,
+                            Passwords.given("-p", password, "new password for " + name),
+                            removeMfa,
+                            Clock.systemUTC())));
             return 0;
         }
     }
@@ -245,12 +249,13 @@ public final class ControllerCommand {
             String chosen = Passwords.given("-p", password, "password for " + user);
             Foreground.await(
                     ControllerInit.init(ControllerConfigReader.read(file), user, chosen, name, Clock.systemUTC()));
-            System.out.println("initialized: administrator '" + user + "' can log in once the controller is running");
+            Invocation.out()
+                    .println("initialized: administrator '" + user + "' can log in once the controller is running");
             return 0;
         }
 
         private static String userName() {
-            Console console = System.console();
+            Console console = Invocation.console();
             String typed = console == null ? null : console.readLine("username: ");
             if (typed == null) {
                 throw new CommandFailure("no username given: add -u USER");

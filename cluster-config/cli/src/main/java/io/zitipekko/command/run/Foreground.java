@@ -1,6 +1,7 @@
 package io.zitipekko.command.run;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
@@ -68,10 +69,11 @@ public final class Foreground {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (TimeoutException e) {
-                System.err.println(
-                        "ziti-pekko: shutdown timed out after " + LONGEST_STOP.toSeconds() + " s; exiting anyway");
+                Invocation.err()
+                        .println("ziti-pekko: shutdown timed out after " + LONGEST_STOP.toSeconds()
+                                + " s; exiting anyway");
             } catch (Exception e) {
-                System.err.println("ziti-pekko: unclean shutdown: " + Explanation.of(e));
+                Invocation.err().println("ziti-pekko: unclean shutdown: " + Explanation.of(e));
             } finally {
                 over.countDown();
             }

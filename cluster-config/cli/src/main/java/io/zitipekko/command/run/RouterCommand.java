@@ -1,6 +1,7 @@
 package io.zitipekko.command.run;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TokenFile;
 import io.zitipekko.command.logging.LogOptions;
 import io.zitipekko.config.RouterConfig;
@@ -43,8 +44,9 @@ public final class RouterCommand {
         public Integer call() {
             RouterConfig config = RouterConfigReader.readForEnrollment(file);
             String id = RouterEnrollment.enroll(config, TokenFile.read(jwt));
-            System.out.println(
-                    "router " + id + " is enrolled; start it with: " + ProgramName.typed() + " router run " + file);
+            Invocation.out()
+                    .println("router " + id + " is enrolled; start it with: " + ProgramName.typed() + " router run "
+                            + file);
             return 0;
         }
     }

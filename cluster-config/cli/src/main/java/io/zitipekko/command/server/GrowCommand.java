@@ -1,6 +1,7 @@
 package io.zitipekko.command.server;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.ControllerConfigReader;
@@ -55,18 +56,21 @@ final class GrowCommand implements Runnable {
             files.openClusterPort(TransportAddress.tls(own.host(), clusterPort));
         }
         JoinFile.of(config.settings()).write(output);
-        System.out.println("join file written to " + output
-                + ". It gives full control of the network: copy it securely, then delete it");
-        System.out.println();
-        System.out.println("Next steps:");
+        Invocation.out()
+                .println("join file written to " + output
+                        + ". It gives full control of the network: copy it securely, then delete it");
+        Invocation.out().println();
+        Invocation.out().println("Next steps:");
         if (standalone) {
-            System.out.println(
-                    "  open TCP port " + clusterPort + " to the other servers only, and restart this server");
+            Invocation.out()
+                    .println("  open TCP port " + clusterPort + " to the other servers only, and restart this server");
         }
-        System.out.println("  on each new server: ziti-pekko server --join "
-                + Launcher.quoted(String.valueOf(output.getFileName())) + " --address HOST --home FOLDER");
-        System.out.println("  end with three or five servers: two are less available than one");
-        System.out.println(
-                "  then repeat 'invite' for unused invitations: each works only at the servers that ran when it was made");
+        Invocation.out()
+                .println("  on each new server: ziti-pekko server --join "
+                        + Launcher.quoted(String.valueOf(output.getFileName())) + " --address HOST --home FOLDER");
+        Invocation.out().println("  end with three or five servers: two are less available than one");
+        Invocation.out()
+                .println(
+                        "  then repeat 'invite' for unused invitations: each works only at the servers that ran when it was made");
     }
 }

@@ -4,6 +4,7 @@ import io.zitipekko.actors.model.type.Ephemeral;
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TableOutput;
 import io.zitipekko.command.TerminalText;
@@ -112,10 +113,10 @@ public final class InviteCommand implements Runnable {
             table.print(invitations().list());
         } else if (revoke) {
             invitations().revoke(name);
-            System.out.println("revoked the token of " + TerminalText.line(name));
+            Invocation.out().println("revoked the token of " + TerminalText.line(name));
         } else {
             // The line is for another machine, where the program is installed.
-            System.out.println("ziti-pekko up " + arguments(wanted()));
+            Invocation.out().println("ziti-pekko up " + arguments(wanted()));
         }
     }
 
@@ -190,6 +191,6 @@ public final class InviteCommand implements Runnable {
     }
 
     private static void note(String text) {
-        System.err.println(TerminalText.line(text));
+        Invocation.err().println(TerminalText.line(text));
     }
 }

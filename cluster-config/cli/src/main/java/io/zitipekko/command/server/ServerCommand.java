@@ -3,6 +3,7 @@ package io.zitipekko.command.server;
 import io.zitipekko.actors.controller.raft.folder.StoreFolder;
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.Subcommands;
@@ -112,7 +113,7 @@ public final class ServerCommand implements Callable<Integer> {
             return new RunningServer(files, acme.apply(files, config), routerPort, strict).run();
         } catch (ConfigException e) {
             // Another start would fail in the same way.
-            System.err.println("ziti-pekko: " + e.getMessage());
+            Invocation.err().println("ziti-pekko: " + e.getMessage());
             return ServiceManager.STAY_STOPPED;
         }
     }
@@ -139,8 +140,9 @@ public final class ServerCommand implements Callable<Integer> {
         JoinFile network = JoinFile.read(join);
         return () -> {
             files.join(network, own, router, cluster);
-            System.out.println("joining the cluster: the other servers must reach this one at TCP ports " + own.port()
-                    + " and " + cluster + ". " + join + " is no longer needed here: delete it");
+            Invocation.out()
+                    .println("joining the cluster: the other servers must reach this one at TCP ports " + own.port()
+                            + " and " + cluster + ". " + join + " is no longer needed here: delete it");
         };
     }
 

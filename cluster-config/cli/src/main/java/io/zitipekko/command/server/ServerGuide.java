@@ -1,6 +1,7 @@
 package io.zitipekko.command.server;
 
 import io.zitipekko.actors.controller.settings.PublicName;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.MinimalConfigs;
@@ -62,12 +63,13 @@ record ServerGuide(ServerHome home, ControllerConfig controller, List<TransportA
                     + "' with the password in " + home.passwordFile() + ".");
             lines.add("Move " + home.folder().resolve("pki/root-ca/keys") + " offline: no node needs the root key.");
         }
-        System.out.println(String.join(System.lineSeparator(), lines));
+        Invocation.out().println(String.join(System.lineSeparator(), lines));
         if (MinimalConfigs.isLoopback(api)) {
-            System.out.println("Only this machine can connect, because the address is " + api.host() + ".");
+            Invocation.out().println("Only this machine can connect, because the address is " + api.host() + ".");
         } else if (!resolves(api.host())) {
-            System.out.println(
-                    api.host() + " does not resolve here yet. Other machines can enroll once it points to this one.");
+            Invocation.out()
+                    .println(api.host()
+                            + " does not resolve here yet. Other machines can enroll once it points to this one.");
         }
     }
 

@@ -3,6 +3,7 @@ package io.zitipekko.command.sso;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.TrialLogin;
@@ -68,13 +69,15 @@ final class AddProvider implements Runnable {
         }
         String id = client.create(SsoCommand.PROVIDERS, body).path("id").asText();
         JsonNode added = client.get(SsoCommand.PROVIDERS + "/" + id);
-        System.out.println(
-                "Added provider " + name + " (preset " + added.path("preset").asText() + "). Who may join: "
+        Invocation.out()
+                .println("Added provider " + name + " (preset "
+                        + added.path("preset").asText() + "). Who may join: "
                         + TerminalText.line(SsoCommand.rule(added)) + ".");
         JoinUrl.of(login, client).ifPresent(address -> {
-            System.out.println("For approvers and administrators, also register this redirect URI at the provider:\n  "
-                    + URI.create(address).resolve("/dashboard/"));
-            System.out.println("People join with:\n  " + ProgramName.typed() + " up " + Launcher.quoted(address));
+            Invocation.out()
+                    .println("For approvers and administrators, also register this redirect URI at the provider:\n  "
+                            + URI.create(address).resolve("/dashboard/"));
+            Invocation.out().println("People join with:\n  " + ProgramName.typed() + " up " + Launcher.quoted(address));
         });
     }
 }

@@ -2,6 +2,7 @@ package io.zitipekko.command.sso;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TerminalText;
@@ -54,10 +55,11 @@ final class ScimCommand implements Runnable {
                     state.path("unlinked"), provider.path("preset").asText().equals("entra"));
             printRenamed(state.path("renamedGroups"));
         } else {
-            System.out.println("SCIM is off for " + name + ". "
-                    + (wasOn
-                            ? "Each person's next login sets their groups. Deactivated people stay so."
-                            : "--new-token turns it on."));
+            Invocation.out()
+                    .println("SCIM is off for " + name + ". "
+                            + (wasOn
+                                    ? "Each person's next login sets their groups. Deactivated people stay so."
+                                    : "--new-token turns it on."));
         }
     }
 
@@ -66,20 +68,26 @@ final class ScimCommand implements Runnable {
     }
 
     private void print(JsonNode state, boolean wasOn, ManagementClient client) {
-        System.out.println("SCIM is on for " + name + ". "
-                + (wasOn
-                        ? "Users: " + state.path("users").asInt() + ", groups: "
-                                + state.path("groups").asInt() + "."
-                        : "Only provisioned people can log in now, and SCIM sets their groups."));
-        System.out.println("  Base URL  " + TerminalText.line(state.path("url").asText()));
-        System.out.println("  Token     "
-                + TerminalText.line(state.path("token")
-                        .asText("created " + state.path("tokenCreatedAt").asText())));
+        Invocation.out()
+                .println("SCIM is on for " + name + ". "
+                        + (wasOn
+                                ? "Users: " + state.path("users").asInt() + ", groups: "
+                                        + state.path("groups").asInt() + "."
+                                : "Only provisioned people can log in now, and SCIM sets their groups."));
+        Invocation.out()
+                .println("  Base URL  " + TerminalText.line(state.path("url").asText()));
+        Invocation.out()
+                .println("  Token     "
+                        + TerminalText.line(state.path("token")
+                                .asText("created "
+                                        + state.path("tokenCreatedAt").asText())));
         if (newToken) {
-            System.out.println("Enter both at the provider. The token is not shown again"
-                    + (wasOn ? ", and the previous one no longer works." : "."));
+            Invocation.out()
+                    .println("Enter both at the provider. The token is not shown again"
+                            + (wasOn ? ", and the previous one no longer works." : "."));
             if (client.publicUrl().isEmpty()) {
-                System.out.println("The provider must trust this network's CA. A hosted one needs 'server --acme'.");
+                Invocation.out()
+                        .println("The provider must trust this network's CA. A hosted one needs 'server --acme'.");
             }
         }
     }
@@ -105,10 +113,10 @@ final class ScimCommand implements Runnable {
 
     private static void print(JsonNode rows, String heading, Table table, String field, String prefix) {
         if (!rows.isEmpty()) {
-            System.out.println("\n" + heading);
+            Invocation.out().println("\n" + heading);
             rows.forEach(row -> table.add(
                     row.path("name").asText(), prefix + row.path(field).asText()));
-            table.print(System.out);
+            table.print(Invocation.out());
         }
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Subcommands;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TableOutput;
@@ -65,20 +66,21 @@ public final class SsoCommand {
     static void printTrial(JsonNode trial) {
         JsonNode login = trial.path("login");
         List<String> keys = texts(login.path("groupKeys"));
-        System.out.println(
-                "The login of " + TerminalText.line(login.path("name").asText()) + " works. "
+        Invocation.out()
+                .println("The login of " + TerminalText.line(login.path("name").asText()) + " works. "
                         + (trial.hasNonNull("groupsClaim")
                                 ? "Its groups, as --allow takes them:" + (keys.isEmpty() ? " none" : "")
                                 : "Logins set no groups."));
-        keys.stream().sorted().forEach(key -> System.out.println("  group:" + TerminalText.line(key)));
+        keys.stream().sorted().forEach(key -> Invocation.out().println("  group:" + TerminalText.line(key)));
         List<String> seen = texts(login.path("groups"));
         Stream.concat(
                         texts(trial.path("joinGroups")).stream(),
                         Stream.ofNullable(trial.path("adminGroup").textValue()))
                 .filter(group -> !seen.contains(group))
                 .distinct()
-                .forEach(group -> System.out.println(
-                        "This login did not show the group '" + TerminalText.line(group) + "': check its spelling."));
+                .forEach(group -> Invocation.out()
+                        .println("This login did not show the group '" + TerminalText.line(group)
+                                + "': check its spelling."));
     }
 
     @Command(name = "list", description = "List the providers.")
@@ -132,11 +134,12 @@ public final class SsoCommand {
                 throw new CommandFailure("nothing to update: see --help for the options");
             }
             client.patch(PROVIDERS, find(client, name).path("id").asText(), body);
-            System.out.println("Changed provider " + name + "."
-                    + (options.hasRule()
-                            ? " Who may join, from each next login: " + TerminalText.line(rule(find(client, name)))
-                                    + "."
-                            : ""));
+            Invocation.out()
+                    .println("Changed provider " + name + "."
+                            + (options.hasRule()
+                                    ? " Who may join, from each next login: "
+                                            + TerminalText.line(rule(find(client, name))) + "."
+                                    : ""));
         }
     }
 
@@ -180,7 +183,7 @@ public final class SsoCommand {
                         + ": add --with-people to delete them and their devices too");
             }
             client.call("DELETE", PROVIDERS + "/" + provider.path("id").asText() + "?withPeople=" + withPeople, null);
-            System.out.println("Removed provider " + name + (people > 0 ? " and " + count : "") + ".");
+            Invocation.out().println("Removed provider " + name + (people > 0 ? " and " + count : "") + ".");
         }
     }
 }

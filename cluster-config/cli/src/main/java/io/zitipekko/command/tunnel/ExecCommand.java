@@ -8,10 +8,10 @@ import io.zitipekko.actors.tunneler.sandbox.Grants;
 import io.zitipekko.actors.tunneler.sandbox.Job;
 import io.zitipekko.actors.tunneler.sandbox.SignalRelay;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.application.ResumeOption;
 import io.zitipekko.command.credentials.CredentialOptions;
-import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.job.JoinOptions;
 import io.zitipekko.command.job.JoinedJob;
 import io.zitipekko.command.local.UpIdentity;
@@ -202,7 +202,7 @@ public final class ExecCommand implements Callable<Integer> {
 
     private List<Path> hiddenPaths() throws IOException {
         requireExisting("--hide", hidden);
-        List<Path> secrets = new ArrayList<>(List.of(SavedLogin.folder()));
+        List<Path> secrets = new ArrayList<>(List.of(Invocation.logins()));
         (join.isGiven() ? join.secretPath() : Optional.of(identity)).ifPresent(secrets::add);
         secrets.addAll(OwnSecrets.find(Path.of(""), System.getenv()));
         credentials.tokenFile().ifPresent(secrets::add);

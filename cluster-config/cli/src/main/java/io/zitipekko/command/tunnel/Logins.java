@@ -5,6 +5,7 @@ import io.zitipekko.actors.tunneler.dial.DialTable;
 import io.zitipekko.actors.tunneler.overlay.Overlay;
 import io.zitipekko.actors.tunneler.overlay.ServedIdentity;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.node.tunnel.SdkOverlay;
@@ -89,7 +90,7 @@ final class Logins {
             }
             synchronized (PROMPT) {
                 if (several) {
-                    System.err.println("login of " + PlainText.of(file.toString()));
+                    Invocation.err().println("login of " + PlainText.of(file.toString()));
                 }
                 return options.codes().code(request).toCompletableFuture().join();
             }

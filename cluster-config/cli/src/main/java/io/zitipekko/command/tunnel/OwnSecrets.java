@@ -2,6 +2,7 @@ package io.zitipekko.command.tunnel;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.UpFolder;
@@ -73,7 +74,7 @@ final class OwnSecrets {
     }
 
     private void addUsual(Map<String, String> environment) throws IOException {
-        List<Path> logins = new ArrayList<>(List.of(SavedLogin.folder()));
+        List<Path> logins = new ArrayList<>(List.of(Invocation.logins()));
         List<Path> homes = new ArrayList<>(
                 List.of(UpFolder.OF_ROOT.path(), Path.of("/var/lib/ziti-pekko"), Path.of("/etc/ziti-pekko")));
         for (Path home : List.of(userHome, Path.of(System.getProperty("user.home")))) {

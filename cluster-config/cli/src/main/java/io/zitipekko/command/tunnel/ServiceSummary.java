@@ -2,8 +2,10 @@ package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.Engine;
 import io.zitipekko.actors.tunneler.status.TunnelStatus;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,12 +27,13 @@ final class ServiceSummary {
     /** Prints all identities now, and each other one when it has logged in. */
     static void print(Engine engine) {
         List<TunnelStatus.Identity> first = engine.status().identities();
-        System.out.println(of(first));
+        PrintStream out = Invocation.out();
+        out.println(of(first));
         Set<String> told = ConcurrentHashMap.newKeySet();
         first.stream().filter(identity -> identity.problem().isEmpty()).forEach(identity -> told.add(identity.key()));
         engine.dials().subscribe(table -> table.identities().stream()
                 .filter(identity -> identity.catalog().problem().isEmpty() && told.add(identity.key()))
-                .forEach(late -> AFTER_HOSTING.execute(() -> System.out.println(of(engine.status().identities().stream()
+                .forEach(late -> AFTER_HOSTING.execute(() -> out.println(of(engine.status().identities().stream()
                         .filter(identity -> identity.key().equals(late.key()))
                         .toList())))));
     }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.EngineSettings;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.local.UpIdentity;
 import io.zitipekko.command.run.Foreground;
 import java.util.List;
@@ -32,7 +33,7 @@ final class SocksCommand implements Callable<Integer> {
         Foreground.await(tunnel.served());
         String guide = socks.open(tunnel, new InterceptOptions().stateDirectory(System.getenv()));
         ServiceSummary.print(tunnel.engine());
-        System.out.println(guide);
+        Invocation.out().println(guide);
         return tunnel.untilStopped();
     }
 }

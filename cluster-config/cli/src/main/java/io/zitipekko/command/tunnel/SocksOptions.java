@@ -2,6 +2,7 @@ package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.socks.LocalProxy;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.run.Foreground;
@@ -70,8 +71,8 @@ final class SocksOptions {
                 throw new CommandFailure(
                         "cannot listen at 127.0.0.1:" + wanted + ": free the port, or choose another --port", taken);
             }
-            System.err.println(
-                    "port " + wanted + " is taken, so the proxy has another: update your programs' settings");
+            Invocation.err()
+                    .println("port " + wanted + " is taken, so the proxy has another: update your programs' settings");
             return Foreground.await(
                     LocalProxy.open(tunnel.system(), tunnel.engine().dials(), 0, password));
         }

@@ -2,6 +2,7 @@ package io.zitipekko.command.tunnel;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.text.SavedText;
@@ -39,8 +40,9 @@ public record StoredLimits(Path home) {
     public void hostNothingByDefault() {
         if (!read().given().containsKey(AllowList.Kind.TARGET)) {
             update(AllowList.OPEN.with(AllowList.Kind.TARGET, List.of(AllowList.NONE)), false);
-            System.err.println(
-                    "this machine hosts nothing, because it is a person's device; 'up --allow-target HOST:PORT' changes that");
+            Invocation.err()
+                    .println(
+                            "this machine hosts nothing, because it is a person's device; 'up --allow-target HOST:PORT' changes that");
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.StatusText;
@@ -61,13 +62,13 @@ final class TunnelStatusCommand implements Callable<Integer> {
         for (JsonNode status : found) {
             healthy &= StatusText.isHealthy(status);
             if (!json) {
-                System.out.print(gap);
-                new StatusText(status, all ? Integer.MAX_VALUE : StatusText.ROWS, System.out).print();
+                Invocation.out().print(gap);
+                new StatusText(status, all ? Integer.MAX_VALUE : StatusText.ROWS, Invocation.out()).print();
                 gap = System.lineSeparator();
             }
         }
         if (json) {
-            System.out.println(JsonOutput.text(found));
+            Invocation.out().println(JsonOutput.text(found));
         }
         return healthy ? 0 : 1;
     }

@@ -6,6 +6,7 @@ import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.actors.tunneler.tproxy.InterceptionUnavailableException;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.application.ResumeOption;
 import io.zitipekko.command.credentials.CredentialOptions;
@@ -61,20 +62,22 @@ public final class UpTunneler {
             String guide = socks.open(tunnel, state);
             LocalRequests.serve(tunnel, options.home, false);
             ServiceSummary.print(tunnel.engine());
-            System.out.println("Hosting works, but programs reach services only through a proxy, because "
-                    + reason(unavailable, identities, limits));
-            System.out.println(guide);
+            Invocation.out()
+                    .println("Hosting works, but programs reach services only through a proxy, because "
+                            + reason(unavailable, identities, limits));
+            Invocation.out().println(guide);
             return tunnel.untilStopped();
         }
     }
 
     private static void announce(Engine engine) {
         ServiceSummary.print(engine);
-        if (System.console() != null
+        if (Invocation.console() != null
                 && engine.status().identities().stream()
                         .anyMatch(identity -> identity.problem().isEmpty())) {
-            System.out.println("Leave this running; Ctrl-C disconnects. To run it in the background and at each boot"
-                    + " instead: " + Launcher.typed() + " up --service");
+            Invocation.out()
+                    .println("Leave this running; Ctrl-C disconnects. To run it in the background and at each boot"
+                            + " instead: " + Launcher.typed() + " up --service");
         }
     }
 

@@ -2,6 +2,7 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.tproxy.Tproxy;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.local.LocalTunneler;
 import io.zitipekko.command.local.UpFolder;
 import java.io.IOException;
@@ -33,25 +34,24 @@ public final class DownCommand implements Callable<Integer> {
             throw new CommandFailure(home.folder() + " belongs to another user: run this with sudo");
         }
         if (!home.exists()) {
-            System.out.println("'up' has left nothing in " + home.folder() + ".");
+            Invocation.out().println("'up' has left nothing in " + home.folder() + ".");
             return 0;
         }
         if (UpService.owns(home)) {
             // The service can write its lock file, so root does not signal the process that it names.
             UpUnits.disable(forget);
-            System.out.println("The service has stopped, and does not start at boot.");
+            Invocation.out().println("The service has stopped, and does not start at boot.");
         } else {
-            System.out.println(home.stop() ? "Disconnected." : "'up' was not running.");
+            Invocation.out().println(home.stop() ? "Disconnected." : "'up' was not running.");
         }
         Tproxy.removeLeftovers();
         if (forget) {
-            new UpKeys(home)
-                    .inTokens()
-                    .forEach(url ->
-                            System.out.println("The key at " + url + " stays: delete it with the token's own tool."));
+            new UpKeys(home).inTokens().forEach(url -> Invocation.out()
+                    .println("The key at " + url + " stays: delete it with the token's own tool."));
             home.delete();
-            System.out.println("The keys in " + home.folder()
-                    + " are deleted. The network still lists this machine, until an administrator deletes it.");
+            Invocation.out()
+                    .println("The keys in " + home.folder()
+                            + " are deleted. The network still lists this machine, until an administrator deletes it.");
         }
         return 0;
     }

@@ -2,6 +2,7 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.command.AddressOption;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.pkcs11.Pkcs11Url;
@@ -82,8 +83,9 @@ record UpChoice(
         }
         // A unit may name a token file that was deleted after its use.
         if (enrolled && Files.notExists(Path.of(given))) {
-            System.err.println(
-                    "no token file " + TerminalText.line(given) + ": using what is enrolled in " + home.folder());
+            Invocation.err()
+                    .println("no token file " + TerminalText.line(given) + ": using what is enrolled in "
+                            + home.folder());
             return Optional.empty();
         }
         try {
@@ -94,9 +96,9 @@ record UpChoice(
     }
 
     private static String standardInput() throws IOException {
-        Console console = System.console();
+        Console console = Invocation.console();
         if (console == null) {
-            return SavedText.decode(System.in.readNBytes(MAX_BYTES));
+            return SavedText.decode(Invocation.in().readNBytes(MAX_BYTES));
         }
         char[] typed = console.readPassword("paste the token (it is not shown): ");
         return typed == null ? "" : new String(typed);

@@ -2,6 +2,7 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.KnownHomes;
 import io.zitipekko.command.job.JoinOptions;
@@ -198,7 +199,7 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private static void print(AllowList limits) {
-        System.out.println("Limits: " + limits + "." + (limits.isOpen() ? " 'up --strict' narrows that." : ""));
+        Invocation.out().println("Limits: " + limits + "." + (limits.isOpen() ? " 'up --strict' narrows that." : ""));
     }
 
     /** The unit runs a plain {@code up}, so options that are not stored would be lost. */

@@ -3,6 +3,7 @@ package io.zitipekko.command.up;
 import io.zitipekko.actors.controller.enrollment.KeyEnrollments;
 import io.zitipekko.actors.tunneler.intercept.InterceptionSettings;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.local.UpFolder;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.local.LocalNetwork;
@@ -144,7 +145,7 @@ record UpHome(Path folder) {
         try (Stream<Path> left = Files.list(folder)) {
             // A mount point cannot be deleted.
             if (left.findAny().isEmpty() && !folder.toFile().delete()) {
-                System.err.println(folder + " stays, and is empty");
+                Invocation.err().println(folder + " stays, and is empty");
             }
         }
     }

@@ -2,6 +2,7 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.job.JoinOptions;
 import io.zitipekko.command.job.JoinedJob;
 import io.zitipekko.command.tunnel.UpTunneler;
@@ -29,7 +30,7 @@ record UpJob(UpHome home, JoinOptions options, String url) implements UpWay {
         home.requireRoom();
         ZitiIdentityFile identity = options.join(url);
         PkiFolder.write(file(), identity.toJson(), "rw-------");
-        System.err.println("enrolled as a job, in " + file());
+        Invocation.err().println("enrolled as a job, in " + file());
     }
 
     /** Exits with 1 when the identity ends, so that Kubernetes restarts the container, which joins again. */
@@ -37,7 +38,7 @@ record UpJob(UpHome home, JoinOptions options, String url) implements UpWay {
     public int run(UpTunneler tunneler, AllowList limits) throws IOException {
         JoinedJob job = new JoinedJob(ZitiIdentityFile.read(file()), () -> {
             if (!file().toFile().delete() && Files.exists(file())) {
-                System.err.println(file() + " cannot be deleted");
+                Invocation.err().println(file() + " cannot be deleted");
             }
         });
         job.atExpiry(() -> System.exit(1));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.KeyOption;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.CredentialOptions;
@@ -66,7 +67,7 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
             if (!Instant.now().isBefore(login.expiresAt())) {
                 throw e;
             }
-            System.err.println("the login was not renewed: " + TerminalText.line(Explanation.of(e)));
+            Invocation.err().println("the login was not renewed: " + TerminalText.line(Explanation.of(e)));
             return login;
         }
     }
@@ -147,11 +148,11 @@ record UpLogin(UpHome home, Optional<NetworkUrl> network, CredentialOptions how,
         for (Path old : former) {
             Files.move(old, Path.of(old + ".old"));
         }
-        System.err.println("enrolled");
+        Invocation.err().println("enrolled");
         PersonLogin.of(file).ifPresent(this::print);
     }
 
     private void print(PersonLogin login) {
-        System.out.println(login.describe(Instant.now(), LoginReminder.command(home.folder())));
+        Invocation.out().println(login.describe(Instant.now(), LoginReminder.command(home.folder())));
     }
 }

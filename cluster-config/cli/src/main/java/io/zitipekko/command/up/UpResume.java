@@ -1,5 +1,6 @@
 package io.zitipekko.command.up;
 
+import io.zitipekko.command.Invocation;
 import java.io.IOException;
 
 /** {@code up} without a token or a URL: runs the identities that the home has. */
@@ -8,7 +9,7 @@ record UpResume(UpHome home, UpLogin login) implements UpWay {
     /** Renews logins only at a terminal: a service has nobody to ask. */
     @Override
     public void join() throws IOException {
-        if (System.console() != null) {
+        if (Invocation.console() != null) {
             login.join();
         }
     }

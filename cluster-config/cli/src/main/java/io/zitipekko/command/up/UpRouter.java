@@ -2,6 +2,7 @@ package io.zitipekko.command.up;
 
 import io.zitipekko.actors.tunneler.allow.AllowList;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.RouterRun;
 import io.zitipekko.command.tunnel.UpTunneler;
@@ -89,11 +90,12 @@ record UpRouter(
             // So the first start works while one controller of a cluster is down.
             new EndpointsFile(config(home).endpointsFile()).write(controllers);
         }
-        System.out.println("router enrolled; its config file is " + home.routerFile());
-        key.ifPresent(url -> System.out.println("its key is in " + url));
+        Invocation.out().println("router enrolled; its config file is " + home.routerFile());
+        key.ifPresent(url -> Invocation.out().println("its key is in " + url));
         if (write) {
-            System.out.println(address.map(own -> "open TCP port " + own.port() + " to clients and other routers")
-                    .orElse("it only dials out, so it needs no open port, and clients are not sent to it"));
+            Invocation.out()
+                    .println(address.map(own -> "open TCP port " + own.port() + " to clients and other routers")
+                            .orElse("it only dials out, so it needs no open port, and clients are not sent to it"));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.zitipekko.command.up;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.credentials.SystemBrowser;
@@ -114,13 +115,13 @@ record UpService(String script, boolean router) {
             throw new CommandFailure(enrolled.output().replaceFirst("(?m)^ziti-pekko: ", ""));
         }
         if (!enrolled.output().isEmpty()) {
-            System.out.println(TerminalText.lines(enrolled.output()));
+            Invocation.out().println(TerminalText.lines(enrolled.output()));
         }
         require("systemctl", "enable", "--now", name());
-        System.out.println(name() + " is running, and starts at boot.");
-        System.out.println("  log     journalctl -u " + name());
+        Invocation.out().println(name() + " is running, and starts at boot.");
+        Invocation.out().println("  log     journalctl -u " + name());
         if (!router) {
-            System.out.println("  status  " + Launcher.typed() + " status");
+            Invocation.out().println("  status  " + Launcher.typed() + " status");
         }
     }
 
@@ -155,7 +156,7 @@ record UpService(String script, boolean router) {
                 if (line.startsWith("ziti-pekko: ")) {
                     failure = line.substring("ziti-pekko: ".length());
                 } else if (!line.startsWith("Limits: ")) {
-                    System.err.println(TerminalText.line(line));
+                    Invocation.err().println(TerminalText.line(line));
                 }
                 if (isPage && line.strip().startsWith("https://")) {
                     SystemBrowser.open(line.strip());

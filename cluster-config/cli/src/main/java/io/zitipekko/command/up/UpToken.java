@@ -1,6 +1,7 @@
 package io.zitipekko.command.up;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.tunnel.StoredLimits;
 import io.zitipekko.node.router.RouterEnrollment;
@@ -46,9 +47,12 @@ record UpToken(UpHome home, PastedInvitation token, Optional<Pkcs11Url> key) imp
         }
         PkiFolder.write(file, identity, "rw-------");
         home.used(token);
-        url.ifPresent(kept -> System.err.println("the key is in " + kept));
+        url.ifPresent(kept -> Invocation.err().println("the key is in " + kept));
         int count = home.identityFiles().size();
-        System.err.println(
-                count == 1 ? "enrolled" : "enrolled; " + home.identities() + " now has " + count + " identities");
+        Invocation.err()
+                .println(
+                        count == 1
+                                ? "enrolled"
+                                : "enrolled; " + home.identities() + " now has " + count + " identities");
     }
 }

@@ -4,8 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.PlainJWT;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.provider.FakeProvider;
+import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.transport.address.FreePorts;
+import io.zitipekko.transport.identity.TestPki;
+import io.zitipekko.transport.tls.SslContexts;
 import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
@@ -19,17 +27,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The command line gets tokens from a third party's provider, which the test imitates. */
 class ThirdPartyTokenTest {
-    private FakeIdp idp;
+    private static final TestPki PKI = new TestPki("company");
+    private static final String ACCESS_TOKEN = jwt("access");
+    private static final String ID_TOKEN = jwt("id");
+
+    private FakeProvider idp;
 
     @BeforeEach
     void start() throws Exception {
-        idp = new FakeIdp();
+        idp = new FakeProvider(PKI.server());
+        answerWith(ACCESS_TOKEN);
     }
 
     @AfterEach
@@ -39,19 +53,19 @@ class ThirdPartyTokenTest {
 
     @Test
     void theBrowserBringsTheTokenThatTheNetworkTakes() throws Exception {
-        assertThat(byBrowser(state -> state).token(idp.provider("ACCESS"))).isEqualTo(FakeIdp.ACCESS_TOKEN);
-        assertThat(byBrowser(state -> state).token(idp.provider("ID"))).isEqualTo(FakeIdp.ID_TOKEN);
+        assertThat(byBrowser(state -> state).token(provider("ACCESS"))).isEqualTo(ACCESS_TOKEN);
+        assertThat(byBrowser(state -> state).token(provider("ID"))).isEqualTo(ID_TOKEN);
 
-        assertThat(idp.tokenRequests.get(0)).contains("code=secret-code", "code_verifier=");
+        assertThat(idp.logins.tokenRequests.get(0)).contains("code=secret-code", "code_verifier=");
     }
 
     @Test
     void anAdministratorSeesTheClaimsOfEachToken() throws Exception {
-        ProviderTokens tokens = new ProviderTokens(idp.provider("ACCESS"), byBrowser(state -> state));
+        ProviderTokens tokens = new ProviderTokens(provider("ACCESS"), byBrowser(state -> state));
 
-        assertThat(tokens.claims("access_token")).contains("\"aud\"", "ziti").doesNotContain(FakeIdp.ACCESS_TOKEN);
+        assertThat(tokens.claims("access_token")).contains("\"aud\"", "ziti").doesNotContain(ACCESS_TOKEN);
         assertThat(tokens.claims("refresh_token")).isEqualTo("none");
-        assertThat(tokens.forController()).isEqualTo(FakeIdp.ACCESS_TOKEN);
+        assertThat(tokens.forController()).isEqualTo(ACCESS_TOKEN);
     }
 
     @Test
@@ -64,12 +78,12 @@ class ThirdPartyTokenTest {
                         .print("oops\n 'localhost/auth/callback?code=pasted%21&state="
                                 + page.getQuery().replaceAll(".*state=([^&]*).*", "$1") + "'\r\n"),
                 new PipedInputStream(keyboard));
-        ExternalProvider provider = idp.provider("ID");
+        ExternalProvider provider = provider("ID");
         ExternalProvider.Redemption own = provider.redemption();
 
         assertThat(login.token(provider.with(new ExternalProvider.Redemption(own.endpoint(), own.calls(), "shh"))))
-                .isEqualTo(FakeIdp.ID_TOKEN);
-        assertThat(idp.tokenRequests).last().asString().contains("code=pasted%21", "client_secret=shh");
+                .isEqualTo(ID_TOKEN);
+        assertThat(idp.logins.tokenRequests).last().asString().contains("code=pasted%21", "client_secret=shh");
     }
 
     @Test
@@ -87,86 +101,93 @@ class ThirdPartyTokenTest {
             throw new CommandFailure(page.getQuery());
         });
 
-        assertThatThrownBy(() -> login.token(idp.provider("ACCESS"))).hasMessageContaining("audience=ziti");
-        assertThatThrownBy(() -> login.token(idp.provider("ID")))
+        assertThatThrownBy(() -> login.token(provider("ACCESS"))).hasMessageContaining("audience=ziti");
+        assertThatThrownBy(() -> login.token(provider("ID")))
                 .hasMessageContaining("client_id=cli")
                 .hasMessageNotContaining("audience=");
     }
 
     @Test
     void theDescriptionOfAProviderForSeveralTenantsIsUnderstood() throws Exception {
-        idp.issuer = "URL/{tenantid}/v2.0";
+        idp.further = Map.of("issuer", idp.issuer() + "/{tenantid}/v2.0");
 
-        assertThat(idp.provider("ACCESS").metadata().text("token_endpoint")).isEqualTo(idp.url() + "/token");
+        assertThat(provider("ACCESS").metadata().text("token_endpoint")).isEqualTo(idp.issuer() + "/token");
     }
 
     @Test
     void theAnswerToAnotherLogInIsRefused() {
-        assertThatThrownBy(() -> byBrowser(state -> "another").token(idp.provider("ACCESS")))
+        assertThatThrownBy(() -> byBrowser(state -> "another").token(provider("ACCESS")))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("a different login");
-        assertThat(idp.tokenRequests).isEmpty();
+        assertThat(idp.logins.tokenRequests).isEmpty();
     }
 
     @Test
     void aCodeTypedOnAnotherDeviceBringsTheToken() throws Exception {
-        idp.pending.set(1);
+        idp.logins.pending.set(1);
 
-        assertThat(DeviceLogin.token(idp.provider("ACCESS"), pause -> {})).isEqualTo(FakeIdp.ACCESS_TOKEN);
+        assertThat(DeviceLogin.token(provider("ACCESS"), pause -> {})).isEqualTo(ACCESS_TOKEN);
 
-        assertThat(idp.tokenRequests).hasSize(2);
+        assertThat(idp.logins.tokenRequests).hasSize(2);
     }
 
     @Test
     void aTypedCodeOutlivesAShortFailureOfTheProvider() throws Exception {
-        idp.failing.set(1);
+        idp.logins.failing.set(1);
 
-        assertThat(DeviceLogin.token(idp.provider("ACCESS"), pause -> {})).isEqualTo(FakeIdp.ACCESS_TOKEN);
+        assertThat(DeviceLogin.token(provider("ACCESS"), pause -> {})).isEqualTo(ACCESS_TOKEN);
     }
 
     @Test
     void aPollWithoutAnAnswerIsRepeatedMoreSlowly() throws Exception {
         List<Duration> pauses = new ArrayList<>();
-        idp.dropped.set(Integer.MAX_VALUE);
+        idp.logins.dropped.set(Integer.MAX_VALUE);
 
-        String token = DeviceLogin.token(idp.provider("ACCESS"), pause -> {
+        String token = DeviceLogin.token(provider("ACCESS"), pause -> {
             pauses.add(pause);
             if (pauses.size() == 3) {
-                idp.dropped.set(0);
+                idp.logins.dropped.set(0);
             }
         });
 
-        assertThat(token).isEqualTo(FakeIdp.ACCESS_TOKEN);
+        assertThat(token).isEqualTo(ACCESS_TOKEN);
         assertThat(pauses).extracting(Duration::toSeconds).containsExactly(1L, 6L, 11L);
     }
 
     @Test
     void oddValuesOfUnusedMembersOfAProvidersAnswersDoNoHarm() throws Exception {
-        idp.further =
-                "\"op_tos_uri\":\"not a URI\",\"claims_parameter_supported\":\"no\",\"scope\":[\"a\"],\"refresh_token\":\"\",";
+        idp.further = Map.of(
+                "op_tos_uri",
+                "not a URI",
+                "claims_parameter_supported",
+                "no",
+                "scope",
+                List.of("a"),
+                "refresh_token",
+                "");
 
-        assertThat(DeviceLogin.token(idp.provider("ACCESS"), pause -> {})).isEqualTo(FakeIdp.ACCESS_TOKEN);
+        assertThat(DeviceLogin.token(provider("ACCESS"), pause -> {})).isEqualTo(ACCESS_TOKEN);
     }
 
     @Test
     void aFailureWithoutAReasonIsExplainedByItsStatus() {
-        idp.failing.set(1);
+        idp.logins.failing.set(1);
 
-        assertThatThrownBy(() -> byBrowser(state -> state).token(idp.provider("ACCESS")))
+        assertThatThrownBy(() -> byBrowser(state -> state).token(provider("ACCESS")))
                 .hasMessageContaining("status 502");
     }
 
     @Test
     void anAccessTokenThatNobodyCanReadIsExplained() {
-        idp.accessToken = "opaque";
+        answerWith("opaque");
 
-        assertThatThrownBy(() -> byBrowser(state -> state).token(idp.provider("ACCESS")))
+        assertThatThrownBy(() -> byBrowser(state -> state).token(provider("ACCESS")))
                 .hasMessageContaining("--target-token ID");
     }
 
     @Test
     void aTokenForAnotherAudienceIsExplained() {
-        assertThatThrownBy(() -> byBrowser(state -> state).token(idp.provider("ACCESS", "other")))
+        assertThatThrownBy(() -> byBrowser(state -> state).token(provider("ACCESS", "other")))
                 .hasMessageContaining("access token is for ziti (expected: for other)")
                 .hasMessageContaining("--target-token ID --audience cli");
     }
@@ -186,6 +207,36 @@ class ThirdPartyTokenTest {
         assertThat(CredentialOptions.chosen(signers, "b").path("id").asText()).isEqualTo("2");
         assertThatThrownBy(() -> CredentialOptions.chosen(signers, ""))
                 .hasMessageContaining("--signer with one of a, b");
+    }
+
+    private static String jwt(String subject) {
+        return new PlainJWT(new JWTClaimsSet.Builder()
+                        .subject(subject)
+                        .audience("ziti")
+                        .build())
+                .serialize();
+    }
+
+    private void answerWith(String accessToken) {
+        idp.logins.fixedTokens = Map.of("access_token", accessToken, "id_token", ID_TOKEN, "token_type", "Bearer");
+    }
+
+    /** The provider with the settings of a signer with this target token. */
+    private ExternalProvider provider(String targetToken) {
+        return provider(targetToken, "ziti");
+    }
+
+    private ExternalProvider provider(String targetToken, String audience) {
+        ObjectNode signer = JsonNodeFactory.instance
+                .objectNode()
+                .put("name", "idp")
+                .put("clientId", "cli")
+                .put("externalAuthUrl", idp.issuer())
+                .put("targetToken", targetToken)
+                .put("audience", audience);
+        signer.putArray("scopes").add("email");
+        SSLContext trust = SslContexts.anonymousClient(PKI.rootOnly());
+        return ExternalProvider.of(signer, new ProviderCalls(new HttpsCalls(trust, Duration.ofSeconds(10), 1 << 20)));
     }
 
     /** Imitates a browser whose user logs in at once. */

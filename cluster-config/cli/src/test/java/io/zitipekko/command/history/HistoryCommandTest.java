@@ -1,20 +1,22 @@
 package io.zitipekko.command.history;
 
-import static io.zitipekko.command.CommandLines.printed;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.Invocation;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
-@Isolated
 final class HistoryCommandTest {
     private final Map<String, JsonNode> pages = new HashMap<>();
 
@@ -30,7 +32,11 @@ final class HistoryCommandTest {
 
     private String run(int exitCode, String... options) {
         HistoryCommand command = CommandLine.populateCommand(new HistoryCommand(), options);
-        return printed(() -> assertThat(command.print(pages::get)).isEqualTo(exitCode));
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        Invocation invocation =
+                new Invocation(System.in, new PrintStream(text, true, UTF_8), System.err, Path.of("no logins"));
+        assertThat(invocation.during(() -> command.print(pages::get))).isEqualTo(exitCode);
+        return text.toString(UTF_8);
     }
 
     @Test

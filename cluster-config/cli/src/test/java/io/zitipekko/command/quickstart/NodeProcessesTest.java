@@ -13,7 +13,7 @@ class NodeProcessesTest {
 
     @Test
     void noNodeStartsAfterTheOthersWereStopped() {
-        NodeProcesses processes = new NodeProcesses(logs);
+        NodeProcesses processes = new NodeProcesses(logs, NodeProcesses.ownProgram());
         processes.close();
 
         assertThatThrownBy(() -> processes.start("late", "--version"))

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
-import io.zitipekko.actors.tunneler.namespace.Lab;
 import io.zitipekko.actors.tunneler.tproxy.Program;
 import io.zitipekko.node.NodeException;
 import java.io.IOException;
@@ -69,7 +69,8 @@ class AgeTest {
     }
 
     private static String run(String program, String... arguments) throws IOException {
-        Lab.require(Program.find(program).isPresent(), "the program " + program + " is missing");
+        // CI installs it, so there a missing program is a failure.
+        assumeTrue(Program.find(program).isPresent() || System.getenv("CI") != null, program + " is missing");
         return Program.find(program).orElseThrow().run("", arguments).strip();
     }
 

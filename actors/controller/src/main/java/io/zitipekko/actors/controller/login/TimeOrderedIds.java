@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /**
@@ -16,13 +17,18 @@ public final class TimeOrderedIds {
     private static final int COUNTER_MODULUS = 36 * 36 * 36 * 36;
     private static final Pattern FORM = Pattern.compile("c[0-9a-z]{24}");
 
-    private final SecureRandom random = new SecureRandom();
+    private final RandomGenerator random;
     private final AtomicLong lastMillis = new AtomicLong();
     private final AtomicLong counter = new AtomicLong();
     private final InstantSource clock;
 
     public TimeOrderedIds(InstantSource clock) {
+        this(clock, new SecureRandom());
+    }
+
+    TimeOrderedIds(InstantSource clock, RandomGenerator random) {
         this.clock = clock;
+        this.random = random;
     }
 
     /** The next id. It sorts after all earlier ids of this process. */

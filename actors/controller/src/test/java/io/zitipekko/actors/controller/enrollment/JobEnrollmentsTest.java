@@ -14,9 +14,9 @@ import io.zitipekko.actors.controller.enrollment.Enrollments.EnrolledIdentity;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.LoginCheck;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
-import io.zitipekko.actors.controller.login.external.IdentityProvider;
 import io.zitipekko.actors.controller.login.external.JobTokens;
 import io.zitipekko.actors.controller.login.external.JoinRuleKeys;
+import io.zitipekko.actors.controller.login.external.LoopbackKeys;
 import io.zitipekko.actors.controller.session.SessionWorld;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Proposal;
@@ -32,6 +32,8 @@ import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.JobIdentities;
 import io.zitipekko.actors.model.type.access.JoinRules;
+import io.zitipekko.provider.FakeProvider;
+import io.zitipekko.provider.SigningKeys;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.pki.AlternativeNames;
@@ -56,7 +58,7 @@ class JobEnrollmentsTest {
     private static final TestCluster CLUSTER = new TestCluster("a", "b");
     private static final SessionWorld FIRST = new SessionWorld(Duration.ofMinutes(30), CLUSTER.of("a"));
     private static final SessionWorld SECOND = new SessionWorld(Duration.ofMinutes(30), CLUSTER.of("b"), FIRST);
-    private static final IdentityProvider PLATFORM = new IdentityProvider();
+    private static final FakeProvider PLATFORM = new FakeProvider();
     private static final Proposal.Source SOURCE = new Proposal.Source("rest", "edge", "", "", "");
     private static final String POD = "system:serviceaccount:ci:deployer";
     private static final String CSR = Csr.create(
@@ -65,7 +67,7 @@ class JobEnrollmentsTest {
 
     @BeforeAll
     static void signQuickly() {
-        PLATFORM.newEcKey("ec");
+        PLATFORM.keys.addEc("ec");
     }
 
     @AfterAll
@@ -220,7 +222,7 @@ class JobEnrollmentsTest {
         add(rule("busy", Preset.KUBERNETES, "sub=" + POD));
         InstantSource still = InstantSource.fixed(Instant.now());
         BoundedWork direct = new BoundedWork(Runnable::run, 10, "test");
-        JobTokens tokens = new JobTokens(IdentityProvider.LOOPBACK, direct, direct, still);
+        JobTokens tokens = new JobTokens(LoopbackKeys.LOOPBACK, direct, direct, still);
         JobEnrollments jobs =
                 new JobEnrollments(FIRST.model, tokens, FIRST.authority, direct, new TimeOrderedIds(still), still);
         String ours = token(c -> c.subject(POD));
@@ -269,7 +271,7 @@ class JobEnrollmentsTest {
         add(settled.apply(wanted.withJwks(new JWKSet(key).toString())));
         JWTClaimsSet claims = PLATFORM.claims(c -> ofOurJob(c).claim("project_id", 20));
 
-        assertThat(exists(join(FIRST, "offline", IdentityProvider.sign(key, "own", claims))
+        assertThat(exists(join(FIRST, "offline", SigningKeys.sign(key, "own", claims))
                         .join()))
                 .isTrue();
         assertRefused("offline", token(c -> c.claim("project_id", 20)), "its key 'ec' is unknown");

@@ -268,9 +268,8 @@ final class TestFabric implements AutoCloseable {
 
     /** @param cycle time between two rounds of the fabric's periodic work */
     static NetworkTuning withCycle(Duration cycle) {
-        // No route times out, however long a busy machine takes for a test with a silent router.
         return new NetworkTuning(
-                10, Duration.ofMinutes(1), Duration.ofMinutes(5), 2, Duration.ofSeconds(65), cycle, 0.02, 4, 15);
+                10, Duration.ofMinutes(1), Duration.ofSeconds(10), 2, Duration.ofSeconds(65), cycle, 0.02, 4, 15);
     }
 
     static CertificateAuthority newAuthority() {

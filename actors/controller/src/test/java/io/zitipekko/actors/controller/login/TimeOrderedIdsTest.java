@@ -6,12 +6,14 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class TimeOrderedIdsTest {
     @Test
     void idsSortInTheOrderInWhichTheyWereMadeAlsoWhenTimeStandsStillAndTheCounterTurnsOver() {
-        TimeOrderedIds ids = new TimeOrderedIds(InstantSource.fixed(java.time.Instant.parse("2026-11-22T10:00:00Z")));
+        TimeOrderedIds ids = new TimeOrderedIds(
+                InstantSource.fixed(java.time.Instant.parse("2026-11-22T10:00:00Z")), new SplittableRandom(7));
         List<String> made = new ArrayList<>();
 
         for (int i = 0; i < 1_700_000; i++) {

@@ -7,7 +7,7 @@ import io.zitipekko.actors.controller.cluster.ControllerCluster;
 import io.zitipekko.actors.controller.enrollment.EnrollmentSettings;
 import io.zitipekko.actors.controller.event.EventBus;
 import io.zitipekko.actors.controller.login.NetworkCa;
-import io.zitipekko.actors.controller.login.external.IdentityProvider;
+import io.zitipekko.actors.controller.login.external.LoopbackKeys;
 import io.zitipekko.actors.controller.oidc.OidcServices;
 import io.zitipekko.actors.controller.settings.ControllerSettings;
 import io.zitipekko.actors.controller.settings.TokenDurations;
@@ -131,7 +131,7 @@ public final class SessionWorld implements AutoCloseable {
                 authority,
                 new EnrollmentSettings(Duration.ofHours(3), Duration.ofHours(3), () -> List.of("tls:ctrl.test:6262")),
                 ControllerSettings.DEFAULT_TOTP_ISSUER,
-                IdentityProvider.LOOPBACK,
+                LoopbackKeys.LOOPBACK,
                 Duration.ofHours(24));
         sessions = over(member, cluster, kit.system());
     }

@@ -31,8 +31,10 @@ import java.util.Date;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 
 /** Two routers with a link, one controller, a dialing and a hosting identity with certificates, and their sessions. */
@@ -42,7 +44,15 @@ final class EdgeWorld implements AutoCloseable {
     final ActorTestKit kit = ActorTestKit.create();
     final MovableClock clock = new MovableClock();
     final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1);
-    final ExecutorService threads = Executors.newCachedThreadPool();
+    /** Connections that close with the world still send, and nobody needs that. */
+    final ExecutorService threads = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            1,
+            TimeUnit.MINUTES,
+            new SynchronousQueue<>(),
+            new ThreadPoolExecutor.DiscardPolicy());
+
     final TestModel model = new TestModel();
     final TestControllers controllers = new TestControllers();
     final CertificateAuthority ca =

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.Passwords;
 import io.zitipekko.command.TextOption;
@@ -119,7 +120,7 @@ public final class AuthenticatorCommands {
                     .put("currentPassword", Passwords.given("-c", current, "current password"))
                     .put("password", Passwords.given("-n", fresh, "new password"));
             client.patch("current-identity/authenticators", own, body);
-            System.out.println("changed your password");
+            Invocation.out().println("changed your password");
         }
 
         private void changeOther(String other) {
@@ -134,7 +135,7 @@ public final class AuthenticatorCommands {
                     .objectNode()
                     .put("password", Passwords.given("-p", password, "new password for " + other));
             client.patch(COLLECTION, authenticator, body);
-            System.out.println("changed the password of " + other);
+            Invocation.out().println("changed the password of " + other);
         }
 
         private static String passwordOf(JsonNode authenticators, String whose) {
@@ -199,7 +200,7 @@ public final class AuthenticatorCommands {
                 client.create(
                         COLLECTION + "/" + id + "/request-extend",
                         JsonNodeFactory.instance.objectNode().put("rollKeys", rollKey));
-                System.out.println("requested certificate renewal for authenticator " + id);
+                Invocation.out().println("requested certificate renewal for authenticator " + id);
             }
         }
     }

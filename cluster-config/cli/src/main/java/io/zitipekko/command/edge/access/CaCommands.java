@@ -3,6 +3,7 @@ package io.zitipekko.command.edge.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.RoleAttributes;
 import io.zitipekko.command.edge.Change;
 import io.zitipekko.command.edge.Choice;
@@ -253,7 +254,7 @@ public final class CaCommands {
             String token =
                     client.get(COLLECTION + "/" + id).path("verificationToken").asText();
             client.verifyAuthority(id, made ? proof(token) : pem(certificate));
-            System.out.println("verified ca " + entity);
+            Invocation.out().println("verified ca " + entity);
         }
 
         private String proof(String token) {

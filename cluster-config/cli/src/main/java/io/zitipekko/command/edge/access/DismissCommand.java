@@ -2,6 +2,7 @@ package io.zitipekko.command.edge.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TerminalText;
@@ -38,14 +39,14 @@ public final class DismissCommand implements Runnable {
         ManagementClient client = SavedLogin.load().client();
         JsonNode unconfirmed = client.get(COLLECTION);
         if (routers.isEmpty() && unconfirmed.isEmpty()) {
-            System.out.println("No excluded router is unconfirmed.");
+            Invocation.out().println("No excluded router is unconfirmed.");
         } else if (routers.isEmpty() && !all) {
             Table table = new Table("NAME", "ID", "CAUSE");
             unconfirmed.forEach(each -> table.add(
                     each.path("name").asText(),
                     each.path("id").asText(),
                     each.path("cause").asText()));
-            table.print(System.out);
+            table.print(Invocation.out());
         } else {
             Map<String, String> names = new LinkedHashMap<>();
             unconfirmed.forEach(each ->
@@ -59,7 +60,7 @@ public final class DismissCommand implements Runnable {
             for (String id : ids) {
                 // It may have confirmed meanwhile.
                 client.deleteIfPresent(COLLECTION, id);
-                System.out.println(TerminalText.line("dismissed router '" + names.get(id) + "'"));
+                Invocation.out().println(TerminalText.line("dismissed router '" + names.get(id) + "'"));
             }
         }
     }

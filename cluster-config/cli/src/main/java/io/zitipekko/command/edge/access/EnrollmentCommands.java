@@ -2,6 +2,7 @@ package io.zitipekko.command.edge.access;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JwtOutput;
 import io.zitipekko.command.edge.Creation;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -57,8 +58,9 @@ public final class EnrollmentCommands {
             if (jwt.isRequested()) {
                 jwt.write(client.get(path).path("enrollmentJwt").asText(), jwt.messages()::println);
             } else {
-                System.out.println("router " + router
-                        + " can now re-enroll; its token is enrollmentJwt in 'edge list edge-routers -j'");
+                Invocation.out()
+                        .println("router " + router
+                                + " can now re-enroll; its token is enrollmentJwt in 'edge list edge-routers -j'");
             }
         }
     }

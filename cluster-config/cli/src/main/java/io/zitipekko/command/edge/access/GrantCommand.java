@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
@@ -204,6 +205,6 @@ public final class GrantCommand implements Runnable {
     }
 
     private static void say(String line) {
-        System.out.println(TerminalText.line(line));
+        Invocation.out().println(TerminalText.line(line));
     }
 }

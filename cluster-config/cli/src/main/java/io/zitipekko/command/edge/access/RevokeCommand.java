@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.actors.model.type.people.ReservedAttributes;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.TerminalText;
@@ -128,9 +129,9 @@ public final class RevokeCommand implements Callable<Integer> {
         Table table = Table.of(
                 columns.subList(people ? 0 : 1, columns.size()),
                 connections.valueStream().toList());
-        System.out.println();
-        table.print(System.out);
-        System.out.println();
+        Invocation.out().println();
+        table.print(Invocation.out());
+        Invocation.out().println();
     }
 
     private static void printNodes(String kind, JsonNode nodes) {
@@ -152,6 +153,6 @@ public final class RevokeCommand implements Callable<Integer> {
     }
 
     private static void say(String line) {
-        System.out.println(TerminalText.line(line));
+        Invocation.out().println(TerminalText.line(line));
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.command.edge.diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Table;
 import io.zitipekko.sdk.ZitiContext;
 import io.zitipekko.sdk.ZitiException;
@@ -70,7 +71,7 @@ final class ConnectionTable {
                     .map(field -> Terminal.text(row.path(field)))
                     .toArray(String[]::new));
         }
-        System.out.println();
-        table.print(System.out);
+        Invocation.out().println();
+        table.print(Invocation.out());
     }
 }

@@ -2,6 +2,7 @@ package io.zitipekko.command.edge.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.application.Applications;
@@ -151,12 +152,13 @@ public final class ExplainCommand implements Callable<Integer> {
         JsonNode worst = null;
         for (JsonNode step : answer.path("steps")) {
             String result = step.path("result").asText();
-            System.out.printf(
-                    Locale.ROOT,
-                    "%-8s %-12s %s%n",
-                    result.equals("ok") ? result : result.toUpperCase(Locale.ROOT),
-                    step.path("step").asText(),
-                    Terminal.text(step.path("text")));
+            Invocation.out()
+                    .printf(
+                            Locale.ROOT,
+                            "%-8s %-12s %s%n",
+                            result.equals("ok") ? result : result.toUpperCase(Locale.ROOT),
+                            step.path("step").asText(),
+                            Terminal.text(step.path("text")));
             if (result.equals("failed") || (worst == null && !result.equals("ok"))) {
                 worst = step;
             }
@@ -165,10 +167,10 @@ public final class ExplainCommand implements Callable<Integer> {
         String name = Terminal.text(answer.path("identity"));
         String identity = name.isEmpty() ? "This machine" : "'" + name + "'";
         String service = "'" + Terminal.text(answer.path("service")) + "'";
-        System.out.println();
+        Invocation.out().println();
         if (worst == null) {
-            System.out.println(identity + " can dial " + service + ".");
-            answer.path("unchecked").forEach(text -> System.out.println("Unchecked: " + Terminal.text(text)));
+            Invocation.out().println(identity + " can dial " + service + ".");
+            answer.path("unchecked").forEach(text -> Invocation.out().println("Unchecked: " + Terminal.text(text)));
             return;
         }
         boolean failed = worst.path("result").asText().equals("failed");
@@ -176,11 +178,12 @@ public final class ExplainCommand implements Callable<Integer> {
                 !administrator && failed && worst.path("advice").asText().isEmpty()
                         ? "An administrator learns more from '" + ProgramName.typed() + " explain IDENTITY SERVICE'."
                         : Terminal.text(worst.path("advice"));
-        System.out.println(((failed ? identity + " cannot dial " : "It is not certain that " + identity + " can dial ")
-                        + service + ". " + advice)
-                .strip());
+        Invocation.out()
+                .println(((failed ? identity + " cannot dial " : "It is not certain that " + identity + " can dial ")
+                                + service + ". " + advice)
+                        .strip());
         for (JsonNode command : worst.path("commands")) {
-            System.out.println("  " + ProgramName.typed() + " " + Terminal.text(command));
+            Invocation.out().println("  " + ProgramName.typed() + " " + Terminal.text(command));
         }
     }
 }

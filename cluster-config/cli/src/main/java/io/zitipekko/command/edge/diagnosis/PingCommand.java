@@ -2,6 +2,7 @@ package io.zitipekko.command.edge.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
@@ -73,7 +74,7 @@ public final class PingCommand implements Callable<Integer> {
                                     : Hops.routerName(hop.path("routerId").asText()));
             table.add(Terminal.text(name), Terminal.text(hop.path("time")));
         }
-        table.print(System.out);
+        table.print(Invocation.out());
         ConnectionTable.print(List.of(measured.path("connections")));
         return measured.path("reached").asBoolean() ? 0 : 1;
     }
@@ -100,8 +101,9 @@ public final class PingCommand implements Callable<Integer> {
                 line.append(Terminal.text(hop.path("router")));
             }
             String problem = Terminal.text(way.path("problem"));
-            System.out.println(
-                    line + (problem.isEmpty() ? " -> host " + Terminal.text(way.path("host")) : ": " + problem));
+            Invocation.out()
+                    .println(line
+                            + (problem.isEmpty() ? " -> host " + Terminal.text(way.path("host")) : ": " + problem));
             code = problem.isEmpty() ? code : 1;
         }
         ConnectionTable.print(ways.findValues("connections"));

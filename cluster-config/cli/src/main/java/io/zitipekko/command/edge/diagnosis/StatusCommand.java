@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.command.local.LocalTunneler;
@@ -44,8 +45,8 @@ public final class StatusCommand implements Callable<Integer> {
         }
         // First, because it also has something to say when no controller is reachable.
         if (!json.isRequested() && tunneler.isPresent()) {
-            new StatusText(tunneler.get(), StatusText.ROWS, System.out).print();
-            System.out.print(administrator ? System.lineSeparator() : "");
+            new StatusText(tunneler.get(), StatusText.ROWS, Invocation.out()).print();
+            Invocation.out().print(administrator ? System.lineSeparator() : "");
         }
         ObjectNode health = administrator
                 ? ManagementClient.object(SavedLogin.load().client().get("diagnosis/status?limit=" + limit))
@@ -62,8 +63,8 @@ public final class StatusCommand implements Callable<Integer> {
                 print("webhooks", health.path("webhooks"));
             }
             printGaps(health.path("security"));
-            System.out.println(
-                    "Unchecked: clients, and servers that no recent dial through this controller has tried. '"
+            Invocation.out()
+                    .println("Unchecked: clients, and servers that no recent dial through this controller has tried. '"
                             + ProgramName.typed() + " explain IDENTITY SERVICE' tries one.");
         }
         return healthy ? 0 : 1;
@@ -73,14 +74,15 @@ public final class StatusCommand implements Callable<Integer> {
         int total = section.path("total").asInt();
         int unhealthy = section.path("unhealthy").asInt();
         int unlisted = unhealthy - section.path("problems").size();
-        System.out.printf(
-                Locale.ROOT,
-                "%-8s %-13s %d of %d healthy%s%n",
-                unhealthy == 0 ? "ok" : "PROBLEM",
-                kind,
-                total - unhealthy,
-                total,
-                unlisted == 0 ? "" : " (raise --limit to see " + unlisted + " more)");
+        Invocation.out()
+                .printf(
+                        Locale.ROOT,
+                        "%-8s %-13s %d of %d healthy%s%n",
+                        unhealthy == 0 ? "ok" : "PROBLEM",
+                        kind,
+                        total - unhealthy,
+                        total,
+                        unlisted == 0 ? "" : " (raise --limit to see " + unlisted + " more)");
         section.path("problems").forEach(StatusCommand::printItem);
     }
 
@@ -90,17 +92,19 @@ public final class StatusCommand implements Callable<Integer> {
             return;
         }
         JsonNode open = security.path("open");
-        System.out.printf(
-                Locale.ROOT,
-                "%-8s %-13s %s, %d open%n",
-                open.isEmpty() ? "ok" : "open",
-                "security",
-                security.path("strict").asBoolean() ? "strict" : "not strict",
-                open.size());
+        Invocation.out()
+                .printf(
+                        Locale.ROOT,
+                        "%-8s %-13s %s, %d open%n",
+                        open.isEmpty() ? "ok" : "open",
+                        "security",
+                        security.path("strict").asBoolean() ? "strict" : "not strict",
+                        open.size());
         open.forEach(StatusCommand::printItem);
     }
 
     private static void printItem(JsonNode item) {
-        System.out.println("           " + Terminal.text(item.path("name")) + " " + Terminal.text(item.path("text")));
+        Invocation.out()
+                .println("           " + Terminal.text(item.path("name")) + " " + Terminal.text(item.path("text")));
     }
 }

@@ -2,6 +2,7 @@ package io.zitipekko.command.edge.diagnosis;
 
 import io.zitipekko.command.CommandFailure;
 import io.zitipekko.command.DurationOption;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.application.Applications;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.command.run.Foreground;
@@ -71,7 +72,7 @@ public final class TracerouteCommand implements Callable<Integer> {
                             id.isEmpty() ? hop.type() : hop.type() + "[" + id + "]",
                             hop.time().toMillis() + "ms",
                             hop.error().isEmpty() ? "" : "ERROR=" + hop.error());
-                    System.out.println(Terminal.text(line).stripTrailing());
+                    Invocation.out().println(Terminal.text(line).stripTrailing());
                     errors.add(hop.error());
                 });
             }

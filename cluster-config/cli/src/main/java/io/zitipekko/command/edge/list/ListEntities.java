@@ -3,6 +3,7 @@ package io.zitipekko.command.edge.list;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.JsonOutput;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Progress;
@@ -132,8 +133,9 @@ public abstract class ListEntities implements Runnable {
             }
             JsonNode services = OwnServices.list();
             if (json.isRequested()) {
-                System.out.println(
-                        JsonOutput.text(JsonNodeFactory.instance.objectNode().set("data", services)));
+                Invocation.out()
+                        .println(JsonOutput.text(
+                                JsonNodeFactory.instance.objectNode().set("data", services)));
             } else {
                 output.print(OwnServices.table(services));
             }
@@ -190,12 +192,12 @@ public abstract class ListEntities implements Runnable {
             table = json.isRequested() ? Optional.empty() : Optional.of(table(kind, answer.path("data"), lookups));
         }
         if (table.isEmpty()) {
-            System.out.println(JsonOutput.text(answer));
+            Invocation.out().println(JsonOutput.text(answer));
             return;
         }
         output.print(table.get());
         if (!output.isCsv() && !answer.path("data").isObject()) {
-            System.out.println(range(answer));
+            Invocation.out().println(range(answer));
         }
     }
 

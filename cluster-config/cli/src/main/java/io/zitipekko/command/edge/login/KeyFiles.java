@@ -72,7 +72,7 @@ record KeyFiles(String identity, String certificate, String key) {
     }
 
     private static KnownRetirements retirements() {
-        return LoginFiles.retirements(LoginFiles.selected());
+        return LoginFiles.retirements(LoginFiles.of(LoginFiles.selected()));
     }
 
     private IdentityConfig ofIdentityFile(String caPem) throws IOException {

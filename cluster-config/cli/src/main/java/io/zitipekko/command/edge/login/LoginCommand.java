@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.login;
 
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.TerminalText;
 import java.nio.file.Path;
@@ -30,15 +31,18 @@ public class LoginCommand implements Runnable {
 
     @Override
     public void run() {
-        Path file = LoginFiles.of(LoginFiles.selected());
+        String name = LoginFiles.selected();
+        Path file = LoginFiles.of(name);
         LoginFlags.Session session = flags.logIn(host);
         SavedLogin login = session.login().withOthers();
         (readOnly ? login.asReadOnly() : login).save();
-        System.out.println("logged in to " + login.url() + TerminalText.line(session.about())
-                + (readOnly ? ", read-only" : "") + "; session saved in " + file);
-        if (!login.name().equals(LoginFiles.current())) {
-            System.out.println("to use it, add '-i " + login.name() + "' to a command, or run '" + Launcher.typed()
-                    + " login use " + login.name() + "'");
+        Invocation.out()
+                .println("logged in to " + login.url() + TerminalText.line(session.about())
+                        + (readOnly ? ", read-only" : "") + "; session saved in " + file);
+        if (!name.equals(LoginFiles.current())) {
+            Invocation.out()
+                    .println("to use it, add '-i " + name + "' to a command, or run '" + Launcher.typed()
+                            + " login use " + name + "'");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.edge.login;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.pki.PkiFolder;
 import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.text.Explanation;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files of saved logins, in {@code $ZITI_CONFIG_DIR} or {@code ~/.config/ziti}. Each login has its own, so that commands at two networks cannot
+ * The files of saved logins, in {@link Invocation#logins}. Each login has its own, so that commands at two networks cannot
  * overwrite each other's refresh tokens.
  *
  * <pre>
@@ -32,24 +33,16 @@ final class LoginFiles {
 
     private LoginFiles() {}
 
-    /** Reads {@code HOME} first, because the JDK ignores it and takes the home folder from the system's user database. */
-    static Path folder() {
-        String own = System.getProperty(SavedLogin.FOLDER, System.getenv().getOrDefault("ZITI_CONFIG_DIR", ""));
-        String home = System.getenv().getOrDefault("HOME", "");
-        return own.isBlank()
-                ? Path.of(home.isBlank() ? System.getProperty("user.home") : home, ".config", "ziti")
-                : Path.of(own);
-    }
-
     static Path of(String name) {
-        return folder().resolve(checked(name).equals(DEFAULT) ? "ziti-pekko.json" : "ziti-pekko." + name + ".json");
+        return Invocation.logins()
+                .resolve(checked(name).equals(DEFAULT) ? "ziti-pekko.json" : "ziti-pekko." + name + ".json");
     }
 
     /** What the network of a login has retired. The file outlasts a logout, so that it protects the next password. */
-    static KnownRetirements retirements(String name) {
+    static KnownRetirements retirements(Path login) {
         KnownRetirements known = new KnownRetirements();
         try {
-            known.keepIn(Path.of(of(name) + ".retired"), Runnable::run);
+            known.keepIn(Path.of(login + ".retired"), Runnable::run);
         } catch (IOException e) {
             throw new CommandFailure(String.valueOf(e.getMessage()), e);
         }
@@ -65,7 +58,7 @@ final class LoginFiles {
     }
 
     private static Path choice() {
-        return folder().resolve("ziti-pekko.current");
+        return Invocation.logins().resolve("ziti-pekko.current");
     }
 
     /** The login that the running command uses. */
@@ -89,7 +82,7 @@ final class LoginFiles {
     }
 
     static List<String> names() {
-        try (Stream<Path> files = Files.list(folder())) {
+        try (Stream<Path> files = Files.list(Invocation.logins())) {
             return files.map(file -> FILE.matcher(file.getFileName().toString()))
                     .filter(Matcher::matches)
                     .map(name -> Objects.requireNonNullElse(name.group(1), DEFAULT))
@@ -98,7 +91,7 @@ final class LoginFiles {
         } catch (NoSuchFileException neverLoggedIn) {
             return List.of();
         } catch (IOException e) {
-            throw new CommandFailure(folder() + " cannot be read: " + Explanation.of(e), e);
+            throw new CommandFailure(Invocation.logins() + " cannot be read: " + Explanation.of(e), e);
         }
     }
 }

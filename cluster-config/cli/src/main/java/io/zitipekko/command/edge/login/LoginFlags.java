@@ -1,6 +1,7 @@
 package io.zitipekko.command.edge.login;
 
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.credentials.CredentialOptions;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
@@ -213,7 +214,7 @@ public final class LoginFlags {
     }
 
     private static String userName() {
-        Console console = System.console();
+        Console console = Invocation.console();
         String typed = console == null ? null : console.readLine("username: ");
         if (typed == null || typed.isBlank()) {
             throw new CommandFailure(
@@ -248,9 +249,10 @@ public final class LoginFlags {
     }
 
     private static void confirm(String url, List<X509Certificate> found) {
-        System.err.println(url + " presents these CA certificates:");
-        found.forEach(c -> System.err.println("  " + c.getSubjectX500Principal() + "  SHA-1 " + Fingerprint.of(c)));
-        Console console = System.console();
+        Invocation.err().println(url + " presents these CA certificates:");
+        found.forEach(
+                c -> Invocation.err().println("  " + c.getSubjectX500Principal() + "  SHA-1 " + Fingerprint.of(c)));
+        Console console = Invocation.console();
         if (console == null) {
             throw new CommandFailure("cannot confirm the CA certificates without a terminal: add --ca FILE or --yes");
         }

@@ -7,6 +7,7 @@ import io.zitipekko.sdk.json.JsonText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class LoginJson {
     }
 
     /** @throws IOException also for an unknown field, which may be a restriction that this release would ignore */
-    static SavedLogin read(String name, String json) throws IOException {
+    static SavedLogin read(Path file, String json) throws IOException {
         JsonNode stored = JsonText.parse(json);
         for (Map.Entry<String, JsonNode> field : stored.properties()) {
             if (!FIELDS.contains(field.getKey())) {
@@ -71,7 +72,7 @@ final class LoginJson {
                         ? new KeyFiles(text(keys, "identity"), text(keys, "certificate"), text(keys, "key"))
                         : null,
                 stored.hasNonNull("others") ? texts(stored.path("others")) : null,
-                name,
+                file,
                 readOnly.booleanValue());
     }
 

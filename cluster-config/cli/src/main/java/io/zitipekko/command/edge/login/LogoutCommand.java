@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.login;
 
+import io.zitipekko.command.Invocation;
 import picocli.CommandLine.Command;
 
 /** {@code edge logout}: ends and forgets the saved session. */
@@ -9,6 +10,6 @@ public final class LogoutCommand implements Runnable {
     public void run() {
         SavedLogin saved = SavedLogin.load();
         saved.end();
-        System.out.println("logged out of " + saved.url());
+        Invocation.out().println("logged out of " + saved.url());
     }
 }

@@ -3,6 +3,7 @@ package io.zitipekko.command.edge.login;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTParser;
 import io.zitipekko.command.CommandFailure;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.management.ManagementException;
 import io.zitipekko.pki.PkiFolder;
@@ -55,7 +56,7 @@ import org.slf4j.LoggerFactory;
  * @param secondToken token of an identity provider, if the authentication policy requires one in each request; a secret
  * @param keyFiles files of the client certificate, if the session is valid only with one
  * @param others addresses of the network's other controllers, which also know the session; null in files of older releases
- * @param name chooses the file, and is not stored in it
+ * @param file where it is saved
  * @param readOnly whether commands refuse to change anything. Stored only if true, because older releases refuse unknown fields
  */
 public record SavedLogin(
@@ -67,20 +68,12 @@ public record SavedLogin(
         @Nullable String secondToken,
         @Nullable KeyFiles keyFiles,
         @Nullable List<String> others,
-        String name,
+        Path file,
         boolean readOnly) {
-    /** System property for the folder. It precedes the environment variables, so that one process can use several log-ins. */
-    public static final String FOLDER = "ziti.login.folder";
-
-    /** The folder of all saved logins. */
-    public static Path folder() {
-        return LoginFiles.folder();
-    }
-
     /** The identity and key files that the saved logins use. */
     public static List<Path> keyPaths() {
         List<Path> paths = new ArrayList<>();
-        for (String name : Files.isReadable(folder()) ? LoginFiles.names() : List.<String>of()) {
+        for (String name : Files.isReadable(Invocation.logins()) ? LoginFiles.names() : List.<String>of()) {
             try {
                 Stream.ofNullable(load(name).keyFiles())
                         .flatMap(files -> Stream.of(files.identity(), files.key()))
@@ -107,7 +100,17 @@ public record SavedLogin(
             @Nullable String refreshToken,
             @Nullable String secondToken,
             @Nullable KeyFiles keyFiles) {
-        this(url, token, caPem, provider, refreshToken, secondToken, keyFiles, null, LoginFiles.selected(), false);
+        this(
+                url,
+                token,
+                caPem,
+                provider,
+                refreshToken,
+                secondToken,
+                keyFiles,
+                null,
+                LoginFiles.of(LoginFiles.selected()),
+                false);
     }
 
     static SavedLogin of(String url, LoggedIn login, String caPem, Optional<String> secondToken, KeyFiles keyFiles) {
@@ -133,8 +136,8 @@ public record SavedLogin(
      * @return whether commands use it now
      */
     public boolean offer(boolean always) {
-        if (!always && Files.exists(file())) {
-            SavedLogin saved = load(name);
+        if (!always && Files.exists(file)) {
+            SavedLogin saved = read(file);
             if (saved.equals(this)) {
                 return true;
             }
@@ -157,7 +160,8 @@ public record SavedLogin(
                 options,
                 new SecondTokens(options.tokens(), Clock.systemUTC()));
         try {
-            return of(url, login.at(site(tls())).toCompletableFuture().join(), caPem, Optional.empty(), keys);
+            return of(url, login.at(site(tls())).toCompletableFuture().join(), caPem, Optional.empty(), keys)
+                    .in(file);
         } catch (CompletionException e) {
             Throwable cause = ZitiException.unwrapped(e);
             throw new CommandFailure(
@@ -167,10 +171,6 @@ public record SavedLogin(
                             : "cannot log in with " + keys.identity() + ": " + Explanation.of(cause),
                     e);
         }
-    }
-
-    Path file() {
-        return LoginFiles.of(name);
     }
 
     /** The login that the running command uses, if it exists. */
@@ -196,8 +196,12 @@ public record SavedLogin(
                     + ProgramName.typed() + " edge login HOST:PORT -u USER"
                     + (name.equals(LoginFiles.DEFAULT) ? "" : " -i " + name) + "' first");
         }
+        return read(file);
+    }
+
+    private static SavedLogin read(Path file) {
         try {
-            return LoginJson.read(name, SavedText.read(file, LARGEST_FILE));
+            return LoginJson.read(file, SavedText.read(file, LARGEST_FILE));
         } catch (IOException e) {
             throw new CommandFailure("the saved login in " + file + " cannot be read: log in again", e);
         }
@@ -212,7 +216,7 @@ public record SavedLogin(
         client(tls).endSession();
         if (provider != null && refreshToken != null) {
             // The client may have gone on at another controller.
-            SavedLogin there = isLast() ? load(name) : this;
+            SavedLogin there = isLast() ? read(file) : this;
             Login.ended(there.site(tls), there.renewal()).toCompletableFuture().join();
         }
     }
@@ -223,9 +227,9 @@ public record SavedLogin(
             endSession();
         } finally {
             try {
-                Files.deleteIfExists(file());
+                Files.deleteIfExists(file);
             } catch (IOException e) {
-                System.err.println(file() + " cannot be deleted: " + Explanation.of(e));
+                Invocation.err().println(file + " cannot be deleted: " + Explanation.of(e));
             }
         }
     }
@@ -245,16 +249,16 @@ public record SavedLogin(
         try {
             Instant now = Instant.now();
             if (!isLast()
-                    || Duration.between(Files.getLastModifiedTime(file()).toInstant(), now)
+                    || Duration.between(Files.getLastModifiedTime(file).toInstant(), now)
                                     .abs()
                                     .compareTo(LEARN_EVERY)
                             < 0) {
                 return;
             }
-            Files.setLastModifiedTime(file(), FileTime.from(now));
+            Files.setLastModifiedTime(file, FileTime.from(now));
             learnRetirements(client);
             List<String> present = client.controllers();
-            SavedLogin saved = load(name);
+            SavedLogin saved = read(file);
             if (!saved.controllers().containsAll(present)) {
                 saved.with(present.stream()
                                 .filter(other -> !other.equals(saved.url))
@@ -275,7 +279,7 @@ public record SavedLogin(
             return this;
         }
         // Another command may have renewed this log-in. The controller then soon refuses the old refresh token.
-        SavedLogin saved = Files.exists(file()) ? load(name) : this;
+        SavedLogin saved = Files.exists(file) ? read(file) : this;
         SavedLogin newest = saved.controllers().contains(url) && saved.session().equals(session()) ? saved : this;
         return newest.needsRenewal() ? newest.renewed(newest.tls()) : newest;
     }
@@ -307,7 +311,7 @@ public record SavedLogin(
     private void recordControllerIds() {
         try {
             if (isLast()) {
-                SavedLogin saved = load(name);
+                SavedLogin saved = read(file);
                 if (saved.caPem.equals(caPem)) {
                     saved.withControllerIds().save();
                 }
@@ -327,7 +331,7 @@ public record SavedLogin(
                 secondToken,
                 keyFiles,
                 others,
-                name,
+                file,
                 readOnly);
     }
 
@@ -382,11 +386,16 @@ public record SavedLogin(
     }
 
     private SavedLogin with(@Nullable List<String> others) {
-        return new SavedLogin(url, token, caPem, provider, refreshToken, secondToken, keyFiles, others, name, readOnly);
+        return new SavedLogin(url, token, caPem, provider, refreshToken, secondToken, keyFiles, others, file, readOnly);
+    }
+
+    private SavedLogin in(Path other) {
+        return new SavedLogin(
+                url, token, caPem, provider, refreshToken, secondToken, keyFiles, others, other, readOnly);
     }
 
     SavedLogin asReadOnly() {
-        return new SavedLogin(url, token, caPem, provider, refreshToken, secondToken, keyFiles, others, name, true);
+        return new SavedLogin(url, token, caPem, provider, refreshToken, secondToken, keyFiles, others, file, true);
     }
 
     /** This log-in with another controller as the preferred one. */
@@ -403,18 +412,18 @@ public record SavedLogin(
                 secondToken,
                 keyFiles,
                 controllers().stream().filter(each -> !each.equals(other)).toList(),
-                name,
+                file,
                 readOnly);
     }
 
     /** Later commands begin at this controller, too. Otherwise each of them would wait for the one that does not answer. */
     private void goOnAt(String other) {
         boolean last = isLast();
-        if (last && load(name).url().equals(other)) {
+        if (last && read(file).url().equals(other)) {
             // Another client of the same command was first.
             return;
         }
-        System.err.println(url + " is unavailable: failing over to " + other);
+        Invocation.err().println(url + " is unavailable: failing over to " + other);
         if (last) {
             at(other).save();
         }
@@ -454,7 +463,7 @@ public record SavedLogin(
                     secondToken,
                     keyFiles,
                     others,
-                    name,
+                    file,
                     readOnly);
         } catch (CompletionException e) {
             Throwable cause = ZitiException.unwrapped(e);
@@ -470,10 +479,10 @@ public record SavedLogin(
 
     /** Whether the user has not logged in or out since this log-in was read. */
     private boolean isLast() {
-        if (!Files.exists(file())) {
+        if (!Files.exists(file)) {
             return false;
         }
-        SavedLogin saved = load(name);
+        SavedLogin saved = read(file);
         return refreshToken == null ? saved.token().equals(token) : refreshToken.equals(saved.refreshToken());
     }
 
@@ -489,7 +498,7 @@ public record SavedLogin(
     }
 
     void save() {
-        PkiFolder.write(file(), LoginJson.of(this), "rw-------");
+        PkiFolder.write(file, LoginJson.of(this), "rw-------");
     }
 
     /** Saves the network's retired keys, so that later commands refuse a server that has one. */
@@ -497,7 +506,7 @@ public record SavedLogin(
         try {
             JsonNode list = client.getIfPresent("retirements").path("list");
             if (list.isTextual()) {
-                LoginFiles.retirements(name).learn(Retirements.parse(list.asText()));
+                LoginFiles.retirements(file).learn(Retirements.parse(list.asText()));
             }
         } catch (ManagementException | IllegalArgumentException e) {
             LOG.debug("cannot update the retired keys: {}", e.getMessage());

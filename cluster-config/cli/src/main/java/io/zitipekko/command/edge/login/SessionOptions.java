@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.login;
 
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.WithoutLogin;
 import io.zitipekko.management.RequestSettings;
@@ -95,8 +96,8 @@ public record SessionOptions(Optional<String> identity, RequestSettings requests
                                 ? RequestSettings.DEFAULTS.timeout()
                                 : Duration.ofSeconds(Long.parseLong(timeout)),
                         false,
-                        printer(given.get(BODIES), System.out),
-                        printer(given.get(VERBOSE), System.err))));
+                        printer(given.get(BODIES), Invocation.out()),
+                        printer(given.get(VERBOSE), Invocation.err()))));
         try {
             AFTERWARDS.set(() -> {});
             int code = command.getAsInt();

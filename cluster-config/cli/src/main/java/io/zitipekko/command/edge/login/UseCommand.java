@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.login;
 
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.Launcher;
 import io.zitipekko.command.Table;
 import io.zitipekko.command.WithoutLogin;
@@ -23,10 +24,11 @@ public final class UseCommand implements Runnable {
     public void run() {
         if (name != null) {
             LoginFiles.use(name);
-            System.out.println("later commands use the login '" + name + "'"
-                    + (Files.exists(LoginFiles.of(name))
-                            ? " at " + SavedLogin.load(name).url()
-                            : ", which does not exist yet: run '" + Launcher.typed() + " login HOST:PORT'"));
+            Invocation.out()
+                    .println("later commands use the login '" + name + "'"
+                            + (Files.exists(LoginFiles.of(name))
+                                    ? " at " + SavedLogin.load(name).url()
+                                    : ", which does not exist yet: run '" + Launcher.typed() + " login HOST:PORT'"));
             return;
         }
         String current = LoginFiles.current();
@@ -35,6 +37,6 @@ public final class UseCommand implements Runnable {
             SavedLogin login = SavedLogin.load(each);
             table.add(each, each.equals(current) ? "yes" : "no", login.readOnly() ? "yes" : "no", login.url());
         }
-        table.print(System.out);
+        table.print(Invocation.out());
     }
 }

@@ -1,5 +1,6 @@
 package io.zitipekko.command.edge.update;
 
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.edge.login.SavedLogin;
 import io.zitipekko.management.ManagementClient;
 import picocli.CommandLine.Command;
@@ -34,7 +35,7 @@ final class UpdateIdentityConfigs implements Runnable {
                 client.resolve("services", service),
                 client.resolve("configs", config),
                 !remove);
-        System.out.println(
-                identity + (remove ? " no longer uses " : " now uses ") + config + " for service " + service);
+        Invocation.out()
+                .println(identity + (remove ? " no longer uses " : " now uses ") + config + " for service " + service);
     }
 }

@@ -1,6 +1,7 @@
 package io.zitipekko.command.edge.update;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.zitipekko.command.Invocation;
 import io.zitipekko.command.LocalGroups;
 import io.zitipekko.command.TerminalText;
 import io.zitipekko.command.edge.login.SavedLogin;
@@ -30,6 +31,6 @@ final class UpdatePerson implements Runnable {
         ManagementClient client = SavedLogin.load().client();
         String id = client.resolve("people", person);
         client.patch("people", id, LocalGroups.addTo(JsonNodeFactory.instance.objectNode(), groups));
-        System.out.println(TerminalText.line(LocalGroups.describe(client.get("people/" + id))));
+        Invocation.out().println(TerminalText.line(LocalGroups.describe(client.get("people/" + id))));
     }
 }

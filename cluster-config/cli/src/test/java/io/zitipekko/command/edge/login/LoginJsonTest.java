@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LoginJsonTest {
+    private static final Path FILE = Path.of("work.json").toAbsolutePath();
     private static final SavedLogin FULL = new SavedLogin(
             "https://a:1",
             "token",
@@ -22,9 +24,9 @@ class LoginJsonTest {
             "second",
             new KeyFiles("ü.json", "cert", "key"),
             List.of("https://b:1"),
-            "work",
+            FILE,
             true);
-    private static final SavedLogin LEAST = new SavedLogin("u", "t", "c", null, null, null, null, null, "work", false);
+    private static final SavedLogin LEAST = new SavedLogin("u", "t", "c", null, null, null, null, null, FILE, false);
 
     /** Earlier releases map the record with Jackson. */
     @Test
@@ -33,12 +35,12 @@ class LoginJsonTest {
         for (SavedLogin login : List.of(FULL, LEAST)) {
             ObjectNode ours = (ObjectNode) earlier.readTree(LoginJson.of(login));
             String theirs =
-                    earlier.<ObjectNode>valueToTree(login).without("name").toString();
+                    earlier.<ObjectNode>valueToTree(login).without("file").toString();
 
             assertThat(ours.has("readOnly")).isEqualTo(login.readOnly());
-            assertThat(earlier.treeToValue(ours.put("name", "work"), SavedLogin.class))
+            assertThat(earlier.treeToValue(ours.put("file", FILE.toString()), SavedLogin.class))
                     .isEqualTo(login);
-            assertThat(LoginJson.read("work", theirs)).isEqualTo(login);
+            assertThat(LoginJson.read(FILE, theirs)).isEqualTo(login);
         }
     }
 
@@ -52,6 +54,6 @@ class LoginJsonTest {
                 "{'url':'u','token':'t','caPem':'c','restricted':true}"
             })
     void aFileThatIsNotUnderstoodIsRefused(String json) {
-        assertThatIOException().isThrownBy(() -> LoginJson.read("work", json.replace('\'', '"')));
+        assertThatIOException().isThrownBy(() -> LoginJson.read(FILE, json.replace('\'', '"')));
     }
 }

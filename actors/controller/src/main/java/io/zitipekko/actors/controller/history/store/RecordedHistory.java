@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 public final class RecordedHistory implements History {
     private static final Duration COMMIT_AFTER = Duration.ofMillis(500);
     private static final Duration REMOVE_OLD_EVERY = Duration.ofMinutes(1);
-    private static final Duration LONGEST_QUERY = Duration.ofSeconds(5);
+    static final Duration LONGEST_QUERY = Duration.ofSeconds(5);
     private static final int READERS = 2;
     private static final int WAITING_QUERIES = 64;
 

@@ -75,9 +75,7 @@ class RecordedHistoryTest {
     private final EventBus events = new EventBus();
     private volatile Instant now = START;
     private volatile CompletableFuture<Long> freeSpace = CompletableFuture.completedFuture(Long.MAX_VALUE);
-    /** Long enough that a busy machine does not look like a hanging disk. */
-    private Duration longestQuery = Duration.ofMinutes(2);
-
+    private Duration longestQuery = RecordedHistory.LONGEST_QUERY;
     private RecordedHistory history;
 
     @TempDir

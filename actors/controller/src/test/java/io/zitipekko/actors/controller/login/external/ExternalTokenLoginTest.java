@@ -28,6 +28,8 @@ import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.provider.FakeProvider;
+import io.zitipekko.provider.SigningKeys;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +52,7 @@ import org.junit.jupiter.api.TestInstance;
 final class ExternalTokenLoginTest {
     private final AtomicInteger made = new AtomicInteger();
     private SessionWorld world;
-    private IdentityProvider provider;
+    private FakeProvider provider;
     private ExternalJwtSigner signer;
     private Identity identity;
 
@@ -66,7 +68,7 @@ final class ExternalTokenLoginTest {
 
     @BeforeEach
     void provideIdentities() {
-        provider = new IdentityProvider();
+        provider = new FakeProvider();
         signer = signer("signer-" + made.incrementAndGet(), provider);
         identity = Samples.withExternalId(Samples.identity("identity-" + made.get()), "external-" + made.get());
         world.put(Samples.put(ExternalJwtSigners.TYPE, signer), Samples.put(identity));
@@ -77,14 +79,14 @@ final class ExternalTokenLoginTest {
         provider.close();
     }
 
-    private static ExternalJwtSigner signer(String id, IdentityProvider of) {
+    private static ExternalJwtSigner signer(String id, FakeProvider of) {
         return ExternalJwtSignerBuilder.builder()
                 .id(new ExternalJwtSignerId(id))
                 .meta(Samples.META)
                 .name(id)
                 .enabled(true)
                 .issuer(of.issuer())
-                .audience(IdentityProvider.AUDIENCE)
+                .audience(FakeProvider.AUDIENCE)
                 .jwksEndpoint(of.keysAddress())
                 .useExternalId(true)
                 .build();
@@ -151,7 +153,7 @@ final class ExternalTokenLoginTest {
 
     @Test
     void ellipticKeysSignToo() {
-        provider.newEcKey("ec");
+        provider.keys.addEc("ec");
 
         assertThat(logIn(provider.token(identity.externalId()))).isInstanceOf(AuthenticationResult.Authenticated.class);
     }
@@ -159,7 +161,7 @@ final class ExternalTokenLoginTest {
     @Test
     void issuerAudienceTimeAndSignatureAreAlwaysChecked() throws JOSEException {
         String name = identity.externalId();
-        RSAKey stranger = IdentityProvider.anotherKey();
+        RSAKey stranger = SigningKeys.anotherKey();
         JWTClaimsSet good = provider.claims(c -> c.subject(name));
 
         assertRefused(TokenAnswer.MISSING);
@@ -172,9 +174,9 @@ final class ExternalTokenLoginTest {
         assertRefused(TokenAnswer.EXPIRED, provider.token(c -> c.subject(name).expirationTime(new Date())));
         assertRefused(TokenAnswer.INVALID, provider.token(c -> c.subject(name)
                 .notBeforeTime(Date.from(Instant.now().plusSeconds(60)))));
-        assertRefused(TokenAnswer.INVALID, IdentityProvider.sign(stranger, "first", good));
-        assertRefused(TokenAnswer.INVALID, IdentityProvider.sign(stranger, "unknown", good));
-        assertRefused(TokenAnswer.INVALID, IdentityProvider.sign(stranger, null, good));
+        assertRefused(TokenAnswer.INVALID, SigningKeys.sign(stranger, "first", good));
+        assertRefused(TokenAnswer.INVALID, SigningKeys.sign(stranger, "unknown", good));
+        assertRefused(TokenAnswer.INVALID, SigningKeys.sign(stranger, null, good));
         assertRefused(TokenAnswer.INVALID, provider.token(c -> c.subject(null)));
         assertRefused(TokenAnswer.MISSING, provider.token("nobody"));
     }
@@ -191,16 +193,16 @@ final class ExternalTokenLoginTest {
 
     @Test
     void theKeyOfOneSignerIsNoKeyOfAnother() throws JOSEException {
-        try (IdentityProvider another = new IdentityProvider()) {
+        try (FakeProvider another = new FakeProvider()) {
             world.put(Samples.put(ExternalJwtSigners.TYPE, signer("another-" + made.get(), another)));
 
             assertRefused(TokenAnswer.INVALID, another.token(c -> c.subject(identity.externalId())
                     .issuer(provider.issuer())));
         }
-        RSAKey key = IdentityProvider.anotherKey();
+        RSAKey key = SigningKeys.anotherKey();
         assertRefused(
                 TokenAnswer.INVALID,
-                IdentityProvider.sign(
+                SigningKeys.sign(
                         key, world.signingKey.kid().hex(), provider.claims(c -> c.subject(identity.externalId()))));
     }
 
@@ -245,7 +247,7 @@ final class ExternalTokenLoginTest {
         List<UnaryOperator<ExternalJwtSigner>> changes = List.of(
                 s -> s.withEnabled(false),
                 s -> s.withEnabled(true).withAudience("another"),
-                s -> s.withAudience(IdentityProvider.AUDIENCE).withClaimsProperty("/email"),
+                s -> s.withAudience(FakeProvider.AUDIENCE).withClaimsProperty("/email"),
                 s -> s.withClaimsProperty("/sub").withJwksEndpoint(provider.keysAddress() + "?new"),
                 s -> s.withJwksEndpoint(provider.keysAddress()).withIssuer("another-" + made.get()),
                 s -> s.withIssuer(provider.issuer()).withUseExternalId(false));
@@ -291,7 +293,7 @@ final class ExternalTokenLoginTest {
         assertThat(second(provider.token("somebody else"))).isEqualTo(TokenAnswer.INVALID);
         assertThat(second(provider.token(c -> c.subject(identity.externalId()).expirationTime(new Date(0)))))
                 .isEqualTo(TokenAnswer.EXPIRED);
-        try (IdentityProvider another = new IdentityProvider()) {
+        try (FakeProvider another = new FakeProvider()) {
             world.put(Samples.put(ExternalJwtSigners.TYPE, signer("another-" + made.get(), another)));
             assertThat(second(another.token(identity.externalId()))).isEqualTo(TokenAnswer.MISSING);
         }

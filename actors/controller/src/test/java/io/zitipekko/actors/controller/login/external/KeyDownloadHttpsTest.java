@@ -78,10 +78,10 @@ final class KeyDownloadHttpsTest {
 
     private static KeyDownload download(Supplier<CertificateAuthority> trusted) {
         return new KeyDownload(new KeyFetch(
-                IdentityProvider.LOOPBACK.settings(),
-                IdentityProvider.knowing("127.0.0.1"),
+                LoopbackKeys.LOOPBACK.settings(),
+                LoopbackKeys.knowing("127.0.0.1"),
                 () -> SystemRoots.under(List.of(trusted.get().certificate())),
-                IdentityProvider::onlyLoopback));
+                LoopbackKeys::onlyLoopback));
     }
 
     private String address(String host, String path) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Servers and names of its own on loopback. Should the guard fail, the test still connects nowhere else. */
 final class KeyDownloadTest {
-    private static final KeyFetchSettings LOOPBACK = IdentityProvider.LOOPBACK.settings();
+    private static final KeyFetchSettings LOOPBACK = LoopbackKeys.LOOPBACK.settings();
 
     /** On loopback as well, so that nothing else is reached if a check fails. */
     private static final String REFUSED = "127.0.0.9";
@@ -56,7 +56,7 @@ final class KeyDownloadTest {
     private KeyDownload download(KeyFetchSettings settings, NameResolver names) {
         return new KeyDownload(new KeyFetch(settings, names, SystemRoots::trust, address -> {
             connected.add(address);
-            IdentityProvider.onlyLoopback(address);
+            LoopbackKeys.onlyLoopback(address);
         }));
     }
 
@@ -84,7 +84,7 @@ final class KeyDownloadTest {
     void theTextOfAnAdmittedAddressArrives() throws IOException {
         answers("/keys", "{}");
 
-        assertThat(download(LOOPBACK, IdentityProvider.knowing("127.0.0.1")).get(at("/keys")))
+        assertThat(download(LOOPBACK, LoopbackKeys.knowing("127.0.0.1")).get(at("/keys")))
                 .isEqualTo("{}");
         assertThat(connected).hasSize(1);
     }
@@ -97,7 +97,7 @@ final class KeyDownloadTest {
             exchange.close();
         });
 
-        assertThat(download(LOOPBACK, IdentityProvider.knowing("127.0.0.1")).get(at("/keys")))
+        assertThat(download(LOOPBACK, LoopbackKeys.knowing("127.0.0.1")).get(at("/keys")))
                 .isEmpty();
     }
 
@@ -107,10 +107,10 @@ final class KeyDownloadTest {
         String written = at("/keys").replace("provider.test", REFUSED);
 
         assertThatThrownBy(() ->
-                        download(LIMITED, IdentityProvider.knowing("127.0.0.1")).get(written))
+                        download(LIMITED, LoopbackKeys.knowing("127.0.0.1")).get(written))
                 .hasMessageContaining("is refused");
-        assertThatThrownBy(() ->
-                        download(LIMITED, IdentityProvider.knowing(REFUSED)).get(at("/keys")))
+        assertThatThrownBy(
+                        () -> download(LIMITED, LoopbackKeys.knowing(REFUSED)).get(at("/keys")))
                 .hasMessageContaining("is refused");
         assertThat(connected).isEmpty();
     }
@@ -150,7 +150,7 @@ final class KeyDownloadTest {
         for (int i = 1; i <= 6; i++) {
             redirects("/" + i, "/" + (i - 1));
         }
-        KeyDownload download = download(LOOPBACK, IdentityProvider.knowing("127.0.0.1"));
+        KeyDownload download = download(LOOPBACK, LoopbackKeys.knowing("127.0.0.1"));
 
         assertThat(download.get(at("/5"))).isEqualTo("{}");
         assertThatThrownBy(() -> download.get(at("/6"))).hasMessageContaining("more than 5 redirects");
@@ -175,8 +175,8 @@ final class KeyDownloadTest {
         });
         KeyFetchSettings hasty = LOOPBACK.withTimeout(Duration.ofMillis(300));
 
-        assertThatThrownBy(() ->
-                        download(hasty, IdentityProvider.knowing("127.0.0.1")).get(at("/keys")))
+        assertThatThrownBy(
+                        () -> download(hasty, LoopbackKeys.knowing("127.0.0.1")).get(at("/keys")))
                 .hasMessageContaining("no complete response within 300 ms");
         over.countDown();
     }
@@ -185,8 +185,8 @@ final class KeyDownloadTest {
     void anAnswerOfMoreThanAMebibyteIsNotRead() {
         answers("/keys", " ".repeat(1024 * 1024 + 1));
 
-        assertThatThrownBy(() -> download(LOOPBACK, IdentityProvider.knowing("127.0.0.1"))
-                        .get(at("/keys")))
+        assertThatThrownBy(() ->
+                        download(LOOPBACK, LoopbackKeys.knowing("127.0.0.1")).get(at("/keys")))
                 .hasMessageContaining("bytes");
     }
 
@@ -197,8 +197,8 @@ final class KeyDownloadTest {
             exchange.close();
         });
 
-        assertThatThrownBy(() -> download(LOOPBACK, IdentityProvider.knowing("127.0.0.1"))
-                        .get(at("/keys")))
+        assertThatThrownBy(() ->
+                        download(LOOPBACK, LoopbackKeys.knowing("127.0.0.1")).get(at("/keys")))
                 .hasMessageContaining("500");
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Asks the rules about addresses. Connects to none. */
 final class KeyFetchGuardTest {
     private static final KeyFetchSettings USUAL = KeyFetchSettings.DEFAULT;
-    private static final KeyFetchSettings LOOPBACK = IdentityProvider.LOOPBACK.settings();
+    private static final KeyFetchSettings LOOPBACK = LoopbackKeys.LOOPBACK.settings();
 
     private static KeyFetchSettings allowing(String... ranges) {
         return USUAL.withAllowedIps(Stream.of(ranges).map(AddressRange::parse).toList());

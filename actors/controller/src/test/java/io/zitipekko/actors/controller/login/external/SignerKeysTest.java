@@ -6,6 +6,7 @@ import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.ExternalJwtSigner;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.provider.FakeProvider;
 import java.io.IOException;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class SignerKeysTest {
-    private final IdentityProvider provider = new IdentityProvider();
+    private final FakeProvider provider = new FakeProvider();
     private final ExternalJwtSigner signer = signer("s1", provider.keysAddress());
     private final InMemoryModel model = InMemoryModel.create();
     private final Queue<Runnable> waiting = new ArrayDeque<>();
@@ -27,7 +28,7 @@ final class SignerKeysTest {
     private boolean down;
     private int fetched;
 
-    private final KeyDownload download = new KeyDownload(IdentityProvider.LOOPBACK);
+    private final KeyDownload download = new KeyDownload(LoopbackKeys.LOOPBACK);
     private final SignerKeys keys = new SignerKeys(
             address -> {
                 fetched++;
@@ -36,7 +37,7 @@ final class SignerKeysTest {
                 }
                 return download.get(address);
             },
-            IdentityProvider.LOOPBACK.settings().timeout(),
+            LoopbackKeys.LOOPBACK.settings().timeout(),
             new BoundedWork(waiting::add, 10, "fetching"),
             () -> now);
 
@@ -76,8 +77,8 @@ final class SignerKeysTest {
         assertThat(key("first")).isPresent();
         assertThat(fetched).isEqualTo(1);
 
-        provider.newKey("second");
-        provider.forget("first");
+        provider.keys.addRsa("second");
+        provider.keys.remove("first");
         after(Duration.ofSeconds(1));
 
         assertThat(key("first")).as("a key that its provider took back").isEmpty();
@@ -87,7 +88,7 @@ final class SignerKeysTest {
     @Test
     void aNewKeyIsFetchedWhenATokenNamesIt() {
         key("first");
-        provider.newKey("second");
+        provider.keys.addRsa("second");
         after(Duration.ofMillis(1500));
 
         assertThat(key("second")).isPresent();
@@ -159,7 +160,7 @@ final class SignerKeysTest {
 
     @Test
     void theSameKeyIdOfTwoSignersIsTwoKeys() {
-        try (IdentityProvider another = new IdentityProvider()) {
+        try (FakeProvider another = new FakeProvider()) {
             CompletionStage<Optional<PublicKey>> its = ask(signer("s2", another.keysAddress()), "first");
             work();
 
@@ -171,8 +172,8 @@ final class SignerKeysTest {
     @Test
     void keysAreForgottenWhenTheirAddressChanges() {
         key("first");
-        try (IdentityProvider another = new IdentityProvider()) {
-            another.newKey("another");
+        try (FakeProvider another = new FakeProvider()) {
+            another.keys.addRsa("another");
             CompletionStage<Optional<PublicKey>> moved = ask(signer("s1", another.keysAddress()), "another");
             work();
 

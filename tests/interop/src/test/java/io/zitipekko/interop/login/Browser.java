@@ -1,0 +1,215 @@
+package io.zitipekko.interop.login;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.overlay.Running;
+import io.zitipekko.overlay.TemporaryFolder;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+
+/** Chromium without a window, driven by ChromeDriver over the WebDriver protocol (W3C). Accepts every certificate. */
+final class Browser implements AutoCloseable {
+    static final String ENTER = "\uE007";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** Without these, Chromium calls its makers at each start. */
+    private static final List<String> FLAGS = List.of(
+            "--headless",
+            "--disable-gpu",
+            "--disable-quic",
+            "--no-first-run",
+            "--disable-background-networking",
+            "--disable-component-update",
+            "--disable-sync",
+            "--window-size=900,760");
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final TemporaryFolder profile = TemporaryFolder.create("ziti-pekko-browser-");
+    private final Running driver;
+    private final String session;
+
+    private Browser(Path chromium, Path chromeDriver) {
+        driver = Running.start(List.of(chromeDriver.toString(), "--port=0"));
+        String port = driver.awaitMatch("started successfully on port (\\d+)");
+        ObjectNode body = JSON.createObjectNode();
+        ObjectNode wanted = body.putObject("capabilities").putObject("alwaysMatch");
+        wanted.put("acceptInsecureCerts", true);
+        wanted.putObject("goog:loggingPrefs").put("browser", "WARNING");
+        ObjectNode options = wanted.putObject("goog:chromeOptions").put("binary", chromium.toString());
+        FLAGS.forEach(options.putArray("args")::add);
+        options.withArray("args").add("--user-data-dir=" + profile.path());
+        if (System.getProperty("user.name").equals("root")) {
+            options.withArray("args").add("--no-sandbox");
+        }
+        String all = "http://localhost:" + port + "/session";
+        session = all + "/" + send("POST", all, body).path("sessionId").asText();
+    }
+
+    /** Starts the browser. Skips the test if this machine has none, except in CI. */
+    static Browser start() {
+        Optional<Path> chromium = find("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
+        Optional<Path> driver = find("chromedriver");
+        boolean found = chromium.isPresent() && driver.isPresent();
+        String remedy = "Chromium or ChromeDriver is missing: apt-get install chromium chromium-driver";
+        if (!found && System.getenv("CI") != null) {
+            throw new IllegalStateException(remedy);
+        }
+        skipUnless(found, remedy);
+        return new Browser(chromium.orElseThrow(), driver.orElseThrow());
+    }
+
+    /** Maven does not show why a test was skipped, so this prints it as well. */
+    static void skipUnless(boolean possible, String remedy) {
+        if (!possible) {
+            System.out.println("SKIPPED a log-in with a real browser. " + remedy);
+        }
+        Assumptions.assumeTrue(possible, remedy);
+    }
+
+    private JsonNode send(String method, String uri, ObjectNode body) {
+        try {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(uri))
+                    .timeout(PATIENCE)
+                    .method(
+                            method,
+                            method.equals("GET")
+                                    ? HttpRequest.BodyPublishers.noBody()
+                                    : HttpRequest.BodyPublishers.ofString(body.toString()))
+                    .build();
+            HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+            JsonNode value = JSON.readTree(answer.body()).path("value");
+            if (answer.statusCode() != 200) {
+                throw new IllegalStateException(
+                        method + " " + uri + ": " + value.path("message").asText());
+            }
+            return value;
+        } catch (IOException e) {
+            throw new UncheckedIOException("the browser does not answer", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    private JsonNode send(String method, String path) {
+        return send(method, session + path, JSON.createObjectNode());
+    }
+
+    void open(String address) {
+        send("POST", session + "/url", JSON.createObjectNode().put("url", address));
+    }
+
+    String address() {
+        return send("GET", "/url").asText();
+    }
+
+    private String element(String selector) {
+        ObjectNode wanted = JSON.createObjectNode().put("using", "css selector").put("value", selector);
+        return "/element/"
+                + send("POST", session + "/element", wanted).path(ELEMENT).asText();
+    }
+
+    /** Replaces the text of a field. */
+    void fill(String selector, String text) {
+        String field = element(selector);
+        send("POST", field + "/clear");
+        send("POST", session + field + "/value", JSON.createObjectNode().put("text", text));
+    }
+
+    void click(String selector) {
+        send("POST", element(selector) + "/click");
+    }
+
+    /** Types keys at an element, such as {@link #ENTER}. */
+    void press(String selector, String keys) {
+        send(
+                "POST",
+                session + element(selector) + "/value",
+                JSON.createObjectNode().put("text", keys));
+    }
+
+    /** Runs the body of a function in the page, and returns its result. */
+    JsonNode run(String script) {
+        ObjectNode body = JSON.createObjectNode().put("script", script);
+        body.putArray("args");
+        return send("POST", session + "/execute/sync", body);
+    }
+
+    /** The console's warnings and errors since the last call, with violations of the content security policy. */
+    List<String> console() {
+        return send("POST", session + "/se/log", JSON.createObjectNode().put("type", "browser"))
+                .findValuesAsText("message");
+    }
+
+    /** The value of a field. */
+    String value(String selector) {
+        return send("GET", element(selector) + "/property/value").asText();
+    }
+
+    /** Waits until the page shows this text, and returns the whole text of the page. */
+    String awaitText(String expected) {
+        return await("'" + expected + "' in the browser")
+                .atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(() -> send("GET", element("body") + "/text").asText(), text -> text.contains(expected));
+    }
+
+    /** Waits for the texts, however the page breaks them into lines. No name may have become markup, or widened the page. */
+    String sees(String... texts) {
+        String page = await().atMost(PATIENCE)
+                // A page that is being replaced runs no script.
+                .ignoreExceptions()
+                .until(
+                        () -> run("return document.body.innerText").asText().replaceAll("\\s+", " "),
+                        shown -> Stream.of(texts).allMatch(shown::contains));
+        assertThat(page).doesNotContain(Character.toString(0x202E));
+        assertThat(run("const root = document.documentElement;"
+                                + " return document.querySelectorAll('main img').length + root.scrollWidth - root.clientWidth")
+                        .asInt())
+                .isZero();
+        return page;
+    }
+
+    /** Waits until the browser is at an address that begins so, and returns the whole address. */
+    String awaitAddress(String prefix) {
+        return await("the browser at " + prefix).atMost(PATIENCE).until(this::address, now -> now.startsWith(prefix));
+    }
+
+    /** The first program of these names on the path. */
+    private static Optional<Path> find(String... names) {
+        return Stream.of(names)
+                .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .map(folder -> Path.of(folder, name)))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    @Override
+    public void close() {
+        try {
+            send("DELETE", "");
+        } finally {
+            driver.close();
+            profile.close();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.zitipekko.command.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.command.Invocation;
+import io.zitipekko.command.Main;
+import io.zitipekko.overlay.Running;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+
+/** Runs each line of standard input as a command, so that a test needs few JVMs. One that starts with {@code &} keeps running. */
+public final class LineCommands {
+    private LineCommands() {}
+
+    /** Has this process run a command, and waits for its end. */
+    static Running.Result attempt(Running process, String command) {
+        int before = process.output().length();
+        String end = process.send(command).awaitLine("exit code ");
+        return new Running.Result(
+                Integer.parseInt(end.replaceFirst(".*exit code ", "")),
+                process.output().substring(before));
+    }
+
+    /** The output of a command that must succeed. */
+    public static String run(Running process, String command) {
+        Running.Result result = attempt(process, command);
+        assertThat(result.exitCode()).as(command + "\n" + result.output()).isZero();
+        return result.output();
+    }
+
+    public static void main(String[] args) throws IOException {
+        Invocation own = new Invocation(InputStream.nullInputStream(), System.out, System.err, Invocation.logins());
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+            String[] words = line.replaceFirst("^& ", "").split(" ");
+            if (line.startsWith("&")) {
+                new Thread(() -> Main.run(own, words)).start();
+            } else {
+                System.out.println("exit code " + Main.run(own, words));
+            }
+        }
+        Runtime.getRuntime().halt(0);
+    }
+}

@@ -1,0 +1,82 @@
+package io.zitipekko.command.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.zitipekko.actors.tunneler.namespace.Host;
+import io.zitipekko.actors.tunneler.namespace.Lab;
+import io.zitipekko.command.local.UpFolder;
+import io.zitipekko.overlay.Jvm;
+import io.zitipekko.overlay.Running;
+import io.zitipekko.provider.FakeProvider;
+import io.zitipekko.transport.identity.TestPki;
+import io.zitipekko.transport.identity.pem.Pem;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The README's commands for a team. It needs a machine of its own, because the browser returns to a fixed port. */
+final class SsoIT {
+    @TempDir
+    Path folder;
+
+    /** The company's provider and a server at port 5432, beside the {@link LineCommands}. Its user is bob of engineering. */
+    static final class Company {
+        public static void main(String[] args) throws Exception {
+            TestPki pki = new TestPki("company");
+            Files.writeString(Path.of(System.getenv("SSL_CERT_FILE")), Pem.write(pki.root.certificate()));
+            try (FakeProvider provider = new FakeProvider(pki.server());
+                    ServerSocket db = new ServerSocket(5432, 50, InetAddress.getLoopbackAddress())) {
+                provider.logins.user = claims -> claims.subject("bob")
+                        .claim("email", "bob@example.com")
+                        .claim("email_verified", true)
+                        .claim("groups", List.of("engineering"));
+                System.out.println("port " + db.getLocalPort() + ", issuer " + provider.issuer());
+                LineCommands.main(args);
+            }
+        }
+    }
+
+    @Test
+    @Tag("smoke")
+    void aPersonJoinsWithTheBrowserAndReachesOnlyWhatTheirGroupMay() throws IOException {
+        Path browser = Files.writeString(folder.resolve("browser"), "#!/bin/sh\nexec curl -fsSL \"$1\"\n");
+        assertThat(browser.toFile().setExecutable(true)).isTrue();
+        List<String> command = new ArrayList<>(List.of(
+                "env",
+                "BROWSER=" + browser,
+                "SSL_CERT_FILE=" + folder.resolve("ca.pem"),
+                "CURL_CA_BUNDLE=" + folder.resolve("ca.pem"),
+                "ZITI_CONFIG_DIR=" + folder.resolve("logins")));
+        command.addAll(Jvm.of(Company.class));
+        try (Lab lab = Lab.open("curl")) {
+            Host machine = lab.host();
+            Running shell = machine.start(command);
+            String issuer = shell.awaitMatch("issuer (\\S+)");
+            shell.send("& server --address localhost:8443 --router-port 8443 --home " + folder.resolve("net"))
+                    .awaitLine("is running");
+            String url = LineCommands.run(
+                            shell, "sso add company --issuer " + issuer + " --client-id ziti --domain example.com")
+                    .replaceFirst("(?s).* up '?(https://[^'\\s]+).*", "$1");
+            LineCommands.run(shell, "expose db --on router1 --to 127.0.0.1:5432 --allow group:engineering");
+            LineCommands.run(shell, "expose books --on router1 --to 127.0.0.1:5432 --allow group:finance");
+
+            LineCommands.run(shell, "up " + url + " --enroll-only --home " + folder.resolve("laptop"));
+
+            String bob = " -i "
+                    + new UpFolder(folder.resolve("laptop")).identityFiles().get(0);
+            await().pollInSameThread().untilAsserted(() -> LineCommands.run(shell, "ping db" + bob));
+            assertThat(LineCommands.attempt(shell, "ping books" + bob).exitCode())
+                    .isNotZero();
+            await().pollInSameThread().untilAsserted(() -> assertThat(LineCommands.run(shell, "history --service db"))
+                    .containsPattern("connection +ok +bob@example.com .* db "));
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.zitipekko.command.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import io.zitipekko.local.LocalNetwork;
+import io.zitipekko.overlay.Commands;
+import io.zitipekko.overlay.MiniOverlay;
+import io.zitipekko.sdk.socket.ZitiSockets;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands for network files, as a person types them, at a controller with a router. */
+class NetworkFileIT {
+    @TempDir
+    static Path folder;
+
+    private static MiniOverlay overlay;
+    private static Commands cli;
+    private static LocalNetwork network;
+
+    @BeforeAll
+    static void start() {
+        overlay = MiniOverlay.empty(1);
+        network = overlay.network();
+        cli = overlay.commands();
+        network.enrollRouter(0);
+        network.runRouter(0);
+    }
+
+    @AfterAll
+    static void stop() {
+        overlay.close();
+    }
+
+    @Test
+    @Tag("smoke")
+    void anExposedServiceWorksAndAPlanNamesTheConnectionThatThenCloses() throws IOException {
+        network.enrollIdentity("db1");
+        network.enrollIdentity("alice", "staff");
+
+        assertThat(cli.run("expose", "db", "--on", "db1", "--to", "127.0.0.1:5432", "--allow", "#staff"))
+                .contains("+ alice may dial db", "+ db1 may host db", "db.ziti, port 5432");
+
+        try (ZitiSockets host = ZitiSockets.connect(network.home().identityFile("db1"));
+                ZitiSockets client = ZitiSockets.connect(network.home().identityFile("alice"));
+                ServerSocket server = host.listen("db");
+                Socket dialed = client.dial("db");
+                Socket accepted = server.accept()) {
+            dialed.setSoTimeout(30_000);
+            accepted.getOutputStream().write(7);
+            assertThat(dialed.getInputStream().read()).isEqualTo(7);
+            String exported = cli.run("export");
+            assertThat(exported)
+                    .contains(
+                            "expose:\n  db:\n    'on': db1\n    to: 127.0.0.1:5432\n    allow: '#staff'\n", "  db1:\n");
+            assertThat(cli.run("apply", file(exported))).isEqualTo("No changes.\n");
+            String edited = file(exported.replace("roleAttributes: [staff]", "roleAttributes: [former]"));
+
+            assertThat(cli.run("plan", edited))
+                    .contains("- alice may no longer dial db", "Would close 1 open connection:", "1 from alice to db");
+            assertThat(network.management().circuits().path("data")).hasSize(1);
+
+            cli.run("apply", edited);
+            LocalNetwork.awaitUntil(
+                    "the circuit is closed",
+                    () -> network.management().circuits().path("data").isEmpty());
+        }
+        assertThat(cli.run("unexpose", "db")).contains("- expose db");
+        assertThat(cli.run("export")).doesNotContain("expose:", "db.");
+    }
+
+    @Test
+    void aFileListsWhatItKeepsAndAdoptsItOnRequest() throws IOException {
+        network.enrollIdentity("wiki1");
+        network.enrollIdentity("bob");
+        cli.run("expose", "wiki", "--on", "wiki1", "--to", "8000", "--allow", "bob");
+        cli.run("expose", "blog", "--on", "wiki1", "--to", "8001", "--allow", "wiki1");
+        assertThat(cli.run("plan", "--adopt", "--prune", file("name: small\n")))
+                .as("a small file never adopts the routers")
+                .containsPattern("Kept, not owned by this file: edge-router .*Only 'delete'")
+                .doesNotContain("- edge-router ");
+        String exported = cli.run("export", "--name", "first");
+        String without = exported.replace("  bob:\n", "").replaceFirst("  wiki:\n(    .*\n)+", "");
+        try (ZitiSockets host = ZitiSockets.connect(network.home().identityFile("wiki1"));
+                ZitiSockets bob = ZitiSockets.connect(network.home().identityFile("bob"));
+                ServerSocket server = await("the router knows the policy")
+                        .ignoreExceptions()
+                        .until(() -> host.listen("wiki"), Objects::nonNull);
+                Socket dialed = bob.dial("wiki");
+                Socket accepted = server.accept()) {
+            assertThat(cli.run("apply", "--prune", file(without)))
+                    .contains("Kept, not owned by this file: identity bob, service wiki. --adopt", "No changes.");
+            assertThat(cli.run("apply", "--adopt", file(without)))
+                    .contains("~ expose wiki\n    owner: (not set) -> first", "Nobody gains or loses")
+                    .contains("Kept, no longer in this file: identity bob, service wiki. --prune");
+            dialed.setSoTimeout(30_000);
+            accepted.getOutputStream().write(7);
+            assertThat(dialed.getInputStream().read())
+                    .as("adopting closes no connection")
+                    .isEqualTo(7);
+        }
+        assertThat(cli.run("export", "--name", "first"))
+                .as("only the owner has changed")
+                .isEqualTo(exported);
+
+        String renamed = file(without.replace("name: first", "name: second"));
+        assertThat(cli.run("apply", "--prune", renamed))
+                .contains("Kept, not owned by this file: identity bob, service wiki.");
+        assertThat(cli.run("apply", "--adopt", "--prune", renamed))
+                .contains("- identity bob", "- expose wiki", "first -> second");
+        assertThat(cli.run("apply", "--adopt", "--prune", renamed)).isEqualTo("No changes.\n");
+        assertThat(cli.run("plan", file(without.replace("'on':", "true:"))))
+                .as("as YAML 1.1 writes it")
+                .endsWith("No changes.\n");
+        cli.run("unexpose", "blog");
+    }
+
+    @Test
+    void mistakesComeWithTheirLinesAndNames() throws IOException {
+        String wrong = file(
+                """
+                identities:
+                  carol:
+                    roles: [staff]
+                  dave:
+                expose:
+                  web:
+                    on: nobody
+                    to: 80
+                    allow: #staff
+                """);
+
+        assertThat(cli.refusal("apply", wrong))
+                .containsSubsequence(
+                        ":3: identities.carol.roles: unknown key",
+                        ":7: expose.web.on: no identity is named 'nobody'",
+                        ":9: YAML reads '#staff'",
+                        "3 problems");
+        assertThat(network.management().find("identities", "dave")).isEmpty();
+        assertThat(cli.refusal("expose", "web", "--to", "80")).contains("--on is required");
+    }
+
+    /** Without compression, its change would not fit into a Raft entry, nor its file into a request. */
+    @Test
+    void aLargeFileIsAppliedWholeAndSummarized() throws IOException {
+        StringBuilder text = new StringBuilder("name: large\nidentities:\n");
+        IntStream.range(0, 2500).forEach(i -> text.append("  user-%d: {roleAttributes: [many]}\n".formatted(i)));
+        text.append("expose:\n");
+        IntStream.range(0, 2500)
+                .forEach(i -> text.append(
+                        "  app-%d: {on: user-%d, to: 'app-%d.corp.example:443', allow: '#many'}\n".formatted(i, i, i)));
+        String large = file(text.toString());
+
+        assertThat(cli.run("apply", large))
+                .contains("2,500 identities (user-0, ", "may dial 2,500 services (app-0, ", "20,000 created")
+                .hasSizeLessThan(10_000);
+
+        network.enrollIdentity("late", "many");
+        try (ZitiSockets late = ZitiSockets.connect(network.home().identityFile("late"))) {
+            LocalNetwork.awaitUntil(
+                    "the router knows the new policies, although they were too many for a change set",
+                    () -> catchThrowable(() -> late.dial("app-7")).getMessage().contains("no terminators"));
+        }
+        assertThat(cli.run("plan", large)).endsWith("\nNo changes.\n");
+        assertThat(cli.run("apply", "--prune", file("name: large\n"))).contains("20,000 deleted");
+    }
+
+    private static String file(String text) throws IOException {
+        return Files.writeString(Files.createTempFile(folder, "network", ".yml"), text)
+                .toString();
+    }
+}

@@ -1,0 +1,55 @@
+package io.zitipekko.overlay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.zitipekko.sdk.ZitiContext;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the overlay itself: it carries data and refuses unknown clients. */
+final class MiniOverlayIT {
+    @Test
+    @Tag("smoke")
+    void aClientReachesTheHostThroughTwoRoutersAndAStrangerDoesNot() {
+        try (MiniOverlay overlay = MiniOverlay.start()) {
+            overlay.hostEcho();
+            ZitiContext client = overlay.connect(overlay.client("client"));
+            ZitiContext stranger = overlay.connect(overlay.network().enrollIdentity("stranger"));
+
+            try (OverlayCircuit circuit = overlay.open(client, MiniOverlay.ECHO)) {
+                circuit.assertEchoes("hello");
+
+                assertThat(circuit.connection().encrypted()).isTrue();
+            }
+            assertThat(overlay.refusal(stranger, MiniOverlay.ECHO)).hasMessageContaining(MiniOverlay.ECHO);
+        }
+    }
+
+    @Test
+    void aServiceStaysReachableWhenItsEncryptionIsSwitched() {
+        try (MiniOverlay overlay = MiniOverlay.start()) {
+            overlay.hostEcho();
+            ZitiContext client = overlay.connect(overlay.client("client"));
+            String service = overlay.service(MiniOverlay.ECHO);
+
+            for (boolean encrypted : new boolean[] {false, true}) {
+                ObjectNode changed = JsonNodeFactory.instance
+                        .objectNode()
+                        .put("name", MiniOverlay.ECHO)
+                        .put("encryptionRequired", encrypted);
+                changed.putArray("roleAttributes").add("dialable");
+                overlay.management().replace("services", service, changed);
+
+                await().atMost(MiniOverlay.PATIENCE).ignoreExceptions().until(() -> {
+                    try (OverlayCircuit circuit = overlay.open(client, MiniOverlay.ECHO)) {
+                        circuit.assertEchoes("hello");
+                        return circuit.connection().encrypted() == encrypted;
+                    }
+                });
+            }
+        }
+    }
+}

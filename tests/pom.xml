@@ -1,0 +1,69 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko</artifactId><version>${revision}</version></parent>
+  <artifactId>ziti-pekko-tests</artifactId>
+  <name>ziti-pekko tests: whole networks, machines and other people's software</name>
+  <packaging>pom</packaging>
+  <modules>
+    <module>provider</module>
+    <module>java-sdk-driver</module>
+    <module>sdk</module>
+    <module>support</module>
+    <module>network</module>
+    <module>machine</module>
+    <module>interop</module>
+    <module>spring</module>
+    <module>static</module>
+    <module>fuzz</module>
+  </modules>
+  <properties>
+    <!-- Conditions of whole networks take longer. -->
+    <test.patience>60</test.patience>
+    <!-- What the source of an IT contains if this run must report it. -->
+    <it.marker>class</it.marker>
+  </properties>
+  <dependencies>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Failsafe passes if it finds no tests, so a mistake in a POM or a class could turn ITs off unnoticed. -->
+            <id>every-it-ran</id>
+            <phase>verify</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <pathconvert property="unreported" pathsep=", " setonempty="false">
+                  <fileset dir="${project.basedir}/src/test/java" includes="**/*IT.java" erroronmissingdir="false">
+                    <not><contains text='@Tag("nightly")'/></not>
+                    <containsregexp expression='${it.marker}'/>
+                    <not><present targetdir="${project.build.directory}/failsafe-reports"><packagemapper from="*.java" to="TEST-*.xml"/></present></not>
+                  </fileset>
+                </pathconvert>
+                <fail message="These ITs left no report: ${unreported}. Each IT runs in 'mvn verify', unless it has the tag 'nightly'.">
+                  <condition>
+                    <and>
+                      <isset property="unreported"/>
+                      <not><or><istrue value="${skipTests}"/><istrue value="${skipITs}"/><istrue value="${maven.test.skip}"/><isset property="it.test"/><isset property="ziti.faults"/></or></not>
+                    </and>
+                  </condition>
+                </fail>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+  <profiles>
+    <profile><id>quick</id><properties><it.marker>@Tag."smoke"</it.marker></properties></profile>
+  </profiles>
+</project>

@@ -1,0 +1,191 @@
+package io.zitipekko.provider;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
+
+/**
+ * An OpenID provider on loopback, with an issuer for each path. It publishes its {@link #keys}, and its {@link #logins} let
+ * a browser or a device in without a form.
+ */
+public final class FakeProvider implements AutoCloseable {
+    public static final String AUDIENCE = "ziti";
+
+    private static final String DISCOVERY = "/.well-known/openid-configuration";
+    private static final AtomicInteger PROVIDERS = new AtomicInteger();
+
+    public final SigningKeys keys = new SigningKeys();
+    public final Logins logins = new Logins(this);
+
+    /** Members that each successful answer has too, or in place of its own. */
+    public volatile Map<String, Object> further = Map.of();
+
+    /** A port may be used twice in a run, an issuer may not. */
+    private final String tenant = Integer.toString(PROVIDERS.getAndIncrement());
+
+    private final HttpServer server;
+
+    /** The status and JSON body of an answer. */
+    record Answer(int status, Map<String, Object> body) {}
+
+    /** Over HTTP. */
+    public FakeProvider() {
+        this(listening(false));
+    }
+
+    /** Over HTTPS, with a certificate for {@code localhost}. */
+    public FakeProvider(SSLContext tls) {
+        this(secured((HttpsServer) listening(true), tls));
+    }
+
+    private FakeProvider(HttpServer server) {
+        this.server = server;
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                answer(exchange);
+            }
+        });
+        server.start();
+    }
+
+    private static HttpServer listening(boolean tls) {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try {
+            return tls ? HttpsServer.create(address, 0) : HttpServer.create(address, 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static HttpServer secured(HttpsServer server, SSLContext tls) {
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        return server;
+    }
+
+    public String issuer() {
+        return issuer(tenant);
+    }
+
+    public String issuer(String path) {
+        return (server instanceof HttpsServer ? "https" : "http") + "://localhost:"
+                + server.getAddress().getPort() + "/" + path;
+    }
+
+    public String keysAddress() {
+        return issuer() + "/keys";
+    }
+
+    /** A token for that subject, good for ten minutes. */
+    public String token(String subject) {
+        return token(claims -> claims.subject(subject));
+    }
+
+    /** The same with other claims. */
+    public String token(UnaryOperator<JWTClaimsSet.Builder> change) {
+        return keys.sign(claims(change));
+    }
+
+    public JWTClaimsSet claims(UnaryOperator<JWTClaimsSet.Builder> change) {
+        return change.apply(issued(issuer(), Instant.now(), 600).subject("nobody"))
+                .build();
+    }
+
+    /** The claims of USER@example.com in the group staff, good for an hour. */
+    public JWTClaimsSet.Builder claims(String path, String user, Instant now) {
+        return issued(issuer(path), now, 3600)
+                .subject(user)
+                .jwtID(UUID.randomUUID().toString())
+                .claim("email", user + "@example.com")
+                .claim("email_verified", true)
+                .claim("groups", List.of("staff"));
+    }
+
+    public String sign(JWTClaimsSet.Builder claims) {
+        return keys.sign(claims.build());
+    }
+
+    private static JWTClaimsSet.Builder issued(String issuer, Instant now, int seconds) {
+        return new JWTClaimsSet.Builder()
+                .issuer(issuer)
+                .audience(AUDIENCE)
+                .issueTime(Date.from(now))
+                .expirationTime(Date.from(now.plusSeconds(seconds)));
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        String path = exchange.getRequestURI().getPath();
+        switch (path.substring(path.lastIndexOf('/'))) {
+            case "/openid-configuration" -> reply(exchange, discovery(path.replace(DISCOVERY, "")));
+            case "/keys" -> reply(exchange, new Answer(200, new JWKSet(keys.all()).toJSONObject()));
+            case "/auth" -> reply(exchange, logins.authorize(exchange));
+            case "/device" -> reply(exchange, logins.deviceCode());
+            case "/token" -> logins.redeem(exchange);
+            default -> reply(exchange, new Answer(404, Map.of()));
+        }
+    }
+
+    private Answer discovery(String path) {
+        String base = issuer(path.substring(1));
+        return new Answer(
+                200,
+                Map.of(
+                        // Authentik's issuers end with a slash.
+                        "issuer",
+                        path.startsWith("/application/o/") ? base + "/" : base,
+                        "jwks_uri",
+                        base + "/keys",
+                        "authorization_endpoint",
+                        base + "/auth",
+                        "token_endpoint",
+                        base + "/token",
+                        "device_authorization_endpoint",
+                        base + "/device",
+                        "scopes_supported",
+                        List.of("groups"),
+                        "subject_types_supported",
+                        List.of("public"),
+                        "response_types_supported",
+                        List.of("code"),
+                        "id_token_signing_alg_values_supported",
+                        List.of("RS256", "ES256")));
+    }
+
+    void reply(HttpExchange exchange, Answer answer) throws IOException {
+        Map<String, Object> body = new HashMap<>(answer.body);
+        if (answer.status == 200) {
+            body.putAll(further);
+        }
+        exchange.getResponseHeaders().add("content-type", "application/json");
+        reply(exchange, answer.status, JSONObjectUtils.toJSONString(body));
+    }
+
+    static void reply(HttpExchange exchange, int status, String body) throws IOException {
+        byte[] bytes = body.getBytes(UTF_8);
+        exchange.sendResponseHeaders(status, bytes.length);
+        exchange.getResponseBody().write(bytes);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

@@ -1,0 +1,206 @@
+package io.zitipekko.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noConstructors;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaConstructorCall;
+import com.tngtech.archunit.core.domain.JavaPackage;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.zitipekko.transport.identity.trust.LeafVerifier;
+import io.zitipekko.transport.identity.trust.PeerIdentity;
+import java.net.http.HttpClient;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+
+/** The arrows of docs/internals/architecture.md and rules that a compiler cannot check. */
+@AnalyzeClasses(packages = "io.zitipekko", importOptions = ProductOnly.class)
+final class ArchitectureIT {
+    @ArchTest
+    static final ArchRule transportUsesNeitherHttpNorTypedActors = noClasses()
+            .that()
+            .resideInAPackage("io.zitipekko.transport..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.apache.pekko.http..", "org.apache.pekko.actor.typed..");
+
+    @ArchTest
+    static final ArchRule actorsUseNoHttp = noClasses()
+            .that()
+            .resideInAPackage("io.zitipekko.actors..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.apache.pekko.http..");
+
+    /** Maven refuses most other arrows between modules as cycles, but not these. */
+    @ArchTest
+    static final ArchRule actorsAndApiDoNotKnowTheSdk = noClasses()
+            .that()
+            .resideInAnyPackage("io.zitipekko.actors..", "io.zitipekko.api..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.zitipekko.sdk..");
+
+    @ArchTest
+    static final ArchRule theSdkKnowsNeitherActorsNorApi = noClasses()
+            .that()
+            .resideInAPackage("io.zitipekko.sdk..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.zitipekko.actors..", "io.zitipekko.api..");
+
+    /** The JDK's HTTP client tries only one address of a name, and its timeout covers only the headers. */
+    @ArchTest
+    static final ArchRule httpsCallsAreMadeByOneClient = noClasses()
+            .should()
+            .callMethod(HttpClient.class, "newHttpClient")
+            .orShould()
+            .callMethod(HttpClient.class, "newBuilder");
+
+    @ArchTest
+    static final ArchRule theControllerDoesNotKnowTheRouter = noClasses()
+            .that()
+            .resideInAPackage("io.zitipekko.actors.controller..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.zitipekko.actors.router..");
+
+    @ArchTest
+    static final ArchRule theRouterDoesNotKnowTheController = noClasses()
+            .that()
+            .resideInAPackage("io.zitipekko.actors.router..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.zitipekko.actors.controller..");
+
+    /** At every depth. A package and its own subpackages count as one part: it holds their shared types and wires them. */
+    @ArchTest
+    static void siblingPackagesHaveNoCycle(JavaClasses classes) {
+        assertAll(withSiblingsBelow(classes.getPackage("io.zitipekko"))
+                .map(parent -> () -> slices().matching(parent.getName() + ".(*)..")
+                        .should()
+                        .beFreeOfCycles()
+                        .check(classes)));
+    }
+
+    private static Stream<JavaPackage> withSiblingsBelow(JavaPackage root) {
+        return Stream.concat(Stream.of(root), root.getSubpackagesInTree().stream())
+                .filter(parent -> parent.getSubpackages().size() > 1);
+    }
+
+    @ArchTest
+    static final ArchRule modelAndPolicyKnowNoPekko = noClasses()
+            .that()
+            .resideInAPackage("io.zitipekko.actors.model..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.apache.pekko..");
+
+    @ArchTest
+    static final ArchRule anActorTouchesNoTlsEngineNoDatabaseAndNoFile = noClasses()
+            .that()
+            .areAssignableTo(AbstractBehavior.class)
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(SSLEngine.class)
+            .orShould()
+            .dependOnClassesThat()
+            .resideInAPackage("java.sql..")
+            .orShould()
+            .dependOnClassesThat()
+            .haveFullyQualifiedName("java.nio.file.Files")
+            .orShould()
+            .dependOnClassesThat()
+            .haveFullyQualifiedName("java.io.FileInputStream")
+            .orShould()
+            .dependOnClassesThat()
+            .haveFullyQualifiedName("java.io.FileOutputStream");
+
+    @ArchTest
+    static final ArchRule actorsAreTyped = noClasses()
+            // Pekko's TCP works only with classic actors, because the sender is part of a message's meaning.
+            .that()
+            .resideOutsideOfPackage("io.zitipekko.transport.dial")
+            .should()
+            .beAssignableTo(org.apache.pekko.actor.AbstractActor.class)
+            .because("actors are Pekko typed (house rule)");
+
+    @ArchTest
+    static final ArchRule aPeerIdentityIsBuiltByTheLeafVerifierOnly =
+            noConstructors().that().areDeclaredIn(PeerIdentity.class).should().bePublic();
+
+    @ArchTest
+    static final ArchRule nobodyButTheLeafVerifierBuildsAPeerIdentity = classes()
+            .that()
+            .doNotHaveFullyQualifiedName(LeafVerifier.class.getName())
+            .should(notBuild(PeerIdentity.class));
+
+    /**
+     * TS-2025-003: the time to compare secrets depended on the number of correct characters. Only the classes named
+     * here may compare bytes in another way, because their bytes are not secret. All others use
+     * {@link java.security.MessageDigest#isEqual}.
+     */
+    @ArchTest
+    static final ArchRule bytesAreComparedInConstantTime = noClasses()
+            .that()
+            .doNotHaveSimpleName("SnapshotFile")
+            .and()
+            .doNotHaveSimpleName("Terminator")
+            .and()
+            .doNotHaveSimpleName("CertificateNames")
+            .and()
+            .doNotHaveSimpleName("CertificatePath")
+            .should()
+            .callMethod(Arrays.class, "equals", byte[].class, byte[].class);
+
+    /** The log and the training runs belong to the process. */
+    @ArchTest
+    static final ArchRule commandsUseTheStreamsOfTheirInvocation = noClasses()
+            .that()
+            .resideInAPackage("io.zitipekko.command..")
+            .and()
+            .haveNameNotMatching(".*\\.command\\.(Invocation.*|CommandTraining|logging\\..*|training\\..*)")
+            .should()
+            .accessField(System.class, "out")
+            .orShould()
+            .accessField(System.class, "err")
+            .orShould()
+            .accessField(System.class, "in");
+
+    @ArchTest
+    static final ArchRule packagesSayWhatIsInside = noClasses()
+            .should()
+            .resideInAnyPackage(
+                    "..util..",
+                    "..utils..",
+                    "..common..",
+                    "..helper..",
+                    "..helpers..",
+                    "..manager..",
+                    "..impl..",
+                    "..misc..");
+
+    private static ArchCondition<JavaClass> notBuild(Class<?> type) {
+        return new ArchCondition<>("not build a " + type.getSimpleName()) {
+            @Override
+            public void check(JavaClass item, ConditionEvents events) {
+                for (JavaConstructorCall call : item.getConstructorCallsFromSelf()) {
+                    if (call.getTargetOwner().isEquivalentTo(type)) {
+                        events.add(SimpleConditionEvent.violated(item, call.getDescription()));
+                    }
+                }
+            }
+        };
+    }
+}
