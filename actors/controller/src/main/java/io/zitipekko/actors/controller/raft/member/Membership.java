@@ -10,6 +10,7 @@ import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.id.ControllerId;
 import io.zitipekko.actors.model.type.RemovedControllers;
+import io.zitipekko.transport.retry.Backoff;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.pattern.Patterns;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,11 @@ final class Membership {
 
     /** Time in which a member that runs is heard. */
     private static final Duration REPORTS = Duration.ofSeconds(10);
+
+    /** How long a change is sent again after it has lost its leader. */
+    private static final Duration REPEAT_FOR = Duration.ofSeconds(20);
+
+    private static final Backoff.Policy REPEAT = Backoff.Policy.doubling(Duration.ofMillis(100), Duration.ofSeconds(2));
 
     private static final Duration CATCH_UP = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(50);
@@ -97,7 +104,7 @@ final class Membership {
         ADMIT
     }
 
-    /** A wanted change. The node id is empty when any member may lead. */
+    /** A wanted change, which is safe to repeat. The node id is empty when any member may lead. */
     private record Change(Kind kind, String nodeId, String address, boolean voter) {}
 
     /** An addition that has not ended yet. */
@@ -159,10 +166,10 @@ final class Membership {
      * to answer. It refuses no controller, so there is nothing to admit.
      */
     CompletionStage<Void> admit(String nodeId) {
-        CompletionStage<Void> asked = atLeader(new Change(Kind.ADMIT, nodeId, "", false));
+        Change change = new Change(Kind.ADMIT, nodeId, "", false);
         return former.lists(nodeId)
-                ? asked
-                : asked.exceptionally(fault -> {
+                ? atLeader(change)
+                : once(change).exceptionally(fault -> {
                     LOG.debug("the leader does not know whether controller '{}' was removed", nodeId, fault);
                     return null;
                 });
@@ -188,26 +195,37 @@ final class Membership {
     }
 
     CompletionStage<Void> remove(String nodeId) {
-        Change change = new Change(Kind.REMOVE, nodeId, "", false);
+        boolean wasMember = member(nodeId).isPresent();
+        return withoutLeadership(nodeId)
+                .thenCompose(done -> atLeader(new Change(Kind.REMOVE, nodeId, "", false)))
+                // A leader may have removed it, and ended before it responded.
+                .exceptionallyCompose(fault -> wasMember && ModelException.is(fault, ModelException.Kind.NOT_FOUND)
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.failedFuture(fault));
+    }
+
+    /** Another one must lead before a removal: a controller that is removed ends and answers nobody. */
+    private CompletionStage<Void> withoutLeadership(String nodeId) {
         if (otherLeader().filter(nodeId::equals).isEmpty()) {
-            return atLeader(change);
+            return CompletableFuture.completedFuture(null);
         }
-        // Another one must lead before: a controller that is removed ends and answers nobody. If the leader has ended
-        // already, the others elect one.
         String next = member(cluster.self()).filter(Member::voter).isPresent() ? cluster.self() : "";
         CompletableFuture<Void> led = anotherLeads(nodeId);
         if (!cluster.ended(nodeId)) {
-            transferLeadership(Optional.of(next)).exceptionally(fault -> {
-                led.completeExceptionally(Cause.of(fault));
+            ask(nodeId, new Change(Kind.TRANSFER, next, "", false)).exceptionally(fault -> {
+                // If the leader has ended, the others elect one.
+                if (!ModelException.is(fault, ModelException.Kind.NO_LEADER)) {
+                    led.completeExceptionally(Cause.of(fault));
+                }
                 return null;
             });
         }
-        return led.thenCompose(done -> atLeader(change));
+        return led;
     }
 
     private CompletableFuture<Void> anotherLeads(String nodeId) {
         return until(
-                        () -> log.leader().filter(id -> !id.equals(nodeId)).isPresent(),
+                        () -> isLedByOtherThan(nodeId),
                         () -> new ModelException(
                                 ModelException.Kind.NO_LEADER, "no other controller is the leader: try again"))
                 .toCompletableFuture();
@@ -217,17 +235,70 @@ final class Membership {
         return atLeader(new Change(Kind.TRANSFER, nodeId.orElse(""), "", false));
     }
 
-    /** Makes a change here if this member leads, else asks the leader for it. */
+    /** Has the leader make a change. If that one ends or is deposed meanwhile, the next one gets the change. */
     private CompletionStage<Void> atLeader(Change change) {
+        return leader().thenCompose(first -> send(first, change)
+                .exceptionallyCompose(fault -> ModelException.is(fault, ModelException.Kind.NO_LEADER)
+                        ? new Repetition(change, first, fault).next()
+                        : CompletableFuture.failedFuture(fault)));
+    }
+
+    /** The further attempts at a change that has lost its leader. */
+    private final class Repetition {
+        private final Change change;
+        private final String firstLeader;
+        /** A later refusal may say that nothing was changed, which nobody knows. */
+        private final Throwable firstFault;
+
+        private final Backoff pauses = new Backoff(REPEAT);
+        private final long end = System.nanoTime() + REPEAT_FOR.toNanos();
+
+        Repetition(Change change, String firstLeader, Throwable firstFault) {
+            this.change = change;
+            this.firstLeader = firstLeader;
+            this.firstFault = firstFault;
+        }
+
+        CompletionStage<Void> next() {
+            if (System.nanoTime() - end > 0) {
+                return CompletableFuture.failedFuture(firstFault);
+            }
+            return Patterns.after(pauses.next(), system, Membership.this::leader)
+                    .thenCompose(leader ->
+                            isMadeBy(leader) ? CompletableFuture.<Void>completedFuture(null) : send(leader, change))
+                    // The new leader may still be finishing the first attempt.
+                    .exceptionallyCompose(fault ->
+                            ModelException.is(fault, ModelException.Kind.NO_LEADER, ModelException.Kind.CONFLICT)
+                                    ? next()
+                                    : CompletableFuture.failedFuture(fault));
+        }
+
+        /** A second transfer to any member could give the leadership back. */
+        private boolean isMadeBy(String leader) {
+            return change.kind() == Kind.TRANSFER && change.nodeId().isEmpty() && !leader.equals(firstLeader);
+        }
+    }
+
+    private CompletionStage<Void> once(Change change) {
+        return leader().thenCompose(leader -> send(leader, change));
+    }
+
+    /** The leader, which may be this member. Waits for an election. */
+    private CompletionStage<String> leader() {
         Supplier<ModelException> late = () -> new ModelException(
                 ModelException.Kind.NO_LEADER,
                 "no Raft leader at the moment, " + ModelException.UNTOUCHED + ": try again");
         return until(() -> cluster.leads() || runningLeader().isPresent(), late, ELECTION)
-                .thenCompose(ready -> cluster.leads()
-                        ? change(change)
-                        : runningLeader()
-                                .map(leader -> ask(leader, change))
-                                .orElseGet(() -> CompletableFuture.failedFuture(late.get())));
+                .thenApply(ready ->
+                        cluster.leads() ? cluster.self() : runningLeader().orElseThrow(late));
+    }
+
+    private CompletionStage<Void> send(String leader, Change change) {
+        return leader.equals(cluster.self()) ? change(change) : ask(leader, change);
+    }
+
+    private boolean isLedByOtherThan(String nodeId) {
+        return log.leader().filter(id -> !id.equals(nodeId)).isPresent();
     }
 
     private Optional<String> otherLeader() {
@@ -247,20 +318,30 @@ final class Membership {
     }
 
     private CompletionStage<Void> answer(String leader, Change change) {
-        return peers.ask(leader, RaftOperation.CHANGE_MEMBERS, CompactForm.write(change))
-                .handle((body, fault) -> {
-                    if (fault != null) {
-                        throw new ModelException(
-                                ModelException.Kind.NO_LEADER,
-                                "the leader did not respond (" + Explanation.of(fault)
-                                        + "): the change may or may not have been applied");
-                    }
-                    Answer answer = read(body);
-                    if (answer.refusal() != null) {
-                        throw new ModelException(answer.refusal(), answer.message());
-                    }
-                    return null;
-                });
+        CompletableFuture<byte[]> asked = peers.ask(leader, RaftOperation.CHANGE_MEMBERS, CompactForm.write(change));
+        failIfDeposed(leader, asked);
+        return asked.handle((body, fault) -> {
+            if (fault != null) {
+                throw new ModelException(
+                        ModelException.Kind.NO_LEADER,
+                        "the leader did not respond (" + Explanation.of(fault)
+                                + "): the change may or may not have been applied");
+            }
+            Answer answer = read(body);
+            if (answer.refusal() != null) {
+                throw new ModelException(answer.refusal(), answer.message());
+            }
+            return null;
+        });
+    }
+
+    /** A leader that is suspended or cut off would keep the request waiting for minutes. */
+    private void failIfDeposed(String leader, CompletableFuture<?> asked) {
+        if (isLedByOtherThan(leader)) {
+            asked.completeExceptionally(new IOException("another controller is the leader now"));
+        } else if (!asked.isDone()) {
+            system.scheduler().scheduleOnce(POLL, () -> failIfDeposed(leader, asked), system.executionContext());
+        }
     }
 
     private static Answer read(byte[] body) {

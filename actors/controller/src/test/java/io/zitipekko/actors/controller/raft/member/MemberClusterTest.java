@@ -111,7 +111,7 @@ class MemberClusterTest {
         public void close() {}
     }
 
-    private static final class Joined implements Joining {
+    static final class Joined implements Joining {
         @Override
         public void join(UUID logId, boolean voter, String timelineId, @Nullable String recovery) {
             throw new UnsupportedOperationException();
