@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.zitipekko.actors.controller.raft.PeerMessageSerializer;
+import java.time.Duration;
+import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -33,6 +35,25 @@ class LocalSystemTest {
         } finally {
             system.terminate();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ziti-controller-node", "ziti-router-node", "ziti-application", "ziti-fleet"})
+    void givesPekkoTimeToStartOnABusyMachine(String resource) {
+        assertThat(List.of(
+                        "pekko.logger-startup-timeout",
+                        "pekko.actor.creation-timeout",
+                        "pekko.io.tcp.register-timeout",
+                        "pekko.remote.artery.bind.bind-timeout",
+                        "pekko.stream.materializer.creation-timeout",
+                        "pekko.stream.materializer.subscription-timeout.timeout"))
+                .allSatisfy(key -> {
+                    assertThat(ConfigFactory.defaultReference().hasPath(key))
+                            .as("Pekko knows it")
+                            .isTrue();
+                    assertThat(LocalSystem.config(resource).getDuration(key))
+                            .isGreaterThanOrEqualTo(Duration.ofMinutes(1));
+                });
     }
 
     @Test

@@ -131,15 +131,20 @@ public final class ZitiSockets implements AutoCloseable {
         CompletionStage<ZitiContext> with(ActorSystem system) throws IOException;
     }
 
-    private static ZitiSockets connected(Login login) throws IOException {
-        Config config = ConfigFactory.parseString(SETTINGS)
+    /** The settings of the own actor system. */
+    static Config settings() {
+        return ConfigFactory.parseString(SETTINGS)
+                .withFallback(ConfigFactory.parseResources(LOADER, "ziti-timeouts.conf"))
                 .withFallback(ConfigFactory.defaultOverrides(LOADER).withOnlyPath("ziti"))
                 .withFallback(ConfigFactory.defaultReference(LOADER))
                 .resolve();
+    }
+
+    private static ZitiSockets connected(Login login) throws IOException {
         ActorSystem system = ActorSystem.create(
                 "ziti-sdk",
                 ActorSystemSetup.create(
-                        BootstrapSetup.create(Optional.of(LOADER), Optional.of(config), Optional.empty()),
+                        BootstrapSetup.create(Optional.of(LOADER), Optional.of(settings()), Optional.empty()),
                         HttpProxy.Choice.ofTheJvm()));
         boolean done = false;
         try {
