@@ -10,6 +10,7 @@ import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.pki.KeyPairs;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EnrollmentTest {
     private final Instant later = Instant.now().plusSeconds(600);
@@ -128,6 +131,26 @@ class EnrollmentTest {
         assertThatThrownBy(NetworkUrl.parse(controller.uri().toString())::networkToken)
                 .hasMessageContainingAll("no certificate that this machine trusts", "#ca=PIN");
         assertThat(controller.requests).noneMatch(request -> request.contains("network-jwts"));
+    }
+
+    /** The connections fetch the CA bundle, verify the server, and fetch the token. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aHandshakeThatTheServerClosesIsRetried(int closed) throws IOException {
+        try (ImpatientRelay relay = new ImpatientRelay(controller.uri(), number -> number == closed)) {
+            assertThat(NetworkUrl.pinned(relay.uri(), keys.authority.chain()).networkToken())
+                    .isEqualTo("of the network");
+        }
+    }
+
+    @Test
+    void aClosedHandshakeIsNotBlamedOnTheCertificate() throws IOException {
+        try (ImpatientRelay relay = new ImpatientRelay(controller.uri(), number -> number > 1)) {
+            assertThatThrownBy(NetworkUrl.pinned(relay.uri(), keys.authority.chain())::networkToken)
+                    .hasMessageContainingAll("cannot be reached", "closed the connection");
+            assertThatThrownBy(NetworkUrl.parse(relay.uri().toString())::networkToken)
+                    .hasMessageContainingAll("cannot be reached", "closed the connection");
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.zitipekko.sdk.http.HttpsCalls;
 import io.zitipekko.sdk.json.JsonText;
 import io.zitipekko.transport.address.ControllerUrl;
 import io.zitipekko.transport.identity.RootPins;
+import io.zitipekko.transport.text.ConnectionFailure;
 import io.zitipekko.transport.tls.SystemRoots;
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 
 /**
  * How a newcomer knows a network, without a secret. The system's roots verify {@code https://net.example.com}, and the pinned
@@ -87,7 +87,8 @@ public record NetworkUrl(URI address, RootPins pins) {
                             address + " sent no network token (HTTP " + answer.status() + "): check the URL"));
         } catch (IOException e) {
             throw new ZitiException(
-                    e.getCause() instanceof SSLException && pins.digests().isEmpty()
+                    ConnectionFailure.of(e) == ConnectionFailure.CERTIFICATE_REFUSED
+                                    && pins.digests().isEmpty()
                             ? address
                                     + " has no certificate that this machine trusts: use the network's public name, or"
                                     + " its URL with " + PINS + "PIN (" + SystemRoots.explained(e) + ")"

@@ -8,6 +8,7 @@ import io.zitipekko.transport.dial.HttpProxy;
 import io.zitipekko.transport.identity.RootPins;
 import io.zitipekko.transport.identity.TrustAnchors;
 import io.zitipekko.transport.pki.CertsOnlyPkcs7;
+import io.zitipekko.transport.text.ConnectionFailure;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.PeerTrust;
 import io.zitipekko.transport.tls.SslContexts;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,7 +70,7 @@ public final class PinnedRoots {
             new HttpsCalls(tls, TIMEOUT, 0, proxy).handshakeAndWait(uri);
             return Optional.of(tls);
         } catch (IOException e) {
-            if (e.getCause() instanceof SSLException) {
+            if (ConnectionFailure.of(e) == ConnectionFailure.CERTIFICATE_REFUSED) {
                 return Optional.empty();
             }
             throw e;

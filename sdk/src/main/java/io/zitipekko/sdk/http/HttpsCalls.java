@@ -2,6 +2,7 @@ package io.zitipekko.sdk.http;
 
 import io.zitipekko.sdk.Internal;
 import io.zitipekko.transport.dial.HttpProxy;
+import io.zitipekko.transport.text.ConnectionFailure;
 import io.zitipekko.transport.text.Explanation;
 import java.io.EOFException;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.Call;
 import okhttp3.Callback;
@@ -49,8 +51,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes HTTPS calls. One time-out covers a whole call, from the name look-up to the last byte of the answer. Tries all
- * addresses of a name (RFC 8305). Repeats a call once when the server has just closed a kept connection. Follows no
- * redirects. Thread-safe.
+ * addresses of a name (RFC 8305). Repeats a call when the server has closed the TLS handshake, or has just closed a
+ * kept connection. Follows no redirects. Thread-safe.
  */
 @Internal
 public final class HttpsCalls {
@@ -242,12 +244,12 @@ public final class HttpsCalls {
      * problem.
      */
     public CompletionStage<Void> handshake(URI uri) {
-        Call call = client.newBuilder()
+        OkHttpClient connecting = client.newBuilder()
                 .addNetworkInterceptor(connected -> {
                     throw new Connected();
                 })
-                .build()
-                .newCall(new Request.Builder().url(uri.toString()).build());
+                .build();
+        RepeatableCall call = new RepeatableCall(connecting, new Request.Builder().url(uri.toString()), unanswered);
         CompletableFuture<Void> done = new CompletableFuture<>();
         call.enqueue(new Callback() {
             @Override
@@ -337,6 +339,9 @@ public final class HttpsCalls {
     }
 
     private static String reason(Throwable failure) {
+        if (failure instanceof SSLHandshakeException && ConnectionFailure.of(failure) == ConnectionFailure.CLOSED) {
+            return "the server closed the connection during the TLS handshake";
+        }
         if (failure.getCause() instanceof EOFException
                 || String.valueOf(failure.getMessage()).startsWith("unexpected end of stream")) {
             return "the server closed the connection before the response was complete";

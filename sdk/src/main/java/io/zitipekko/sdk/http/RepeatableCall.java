@@ -1,5 +1,6 @@
 package io.zitipekko.sdk.http;
 
+import io.zitipekko.transport.text.ConnectionFailure;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +11,10 @@ import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
 
-/** A call that can start again while it has no answer, if it is a GET or has not been sent. Thread-safe. */
+/**
+ * A call that can start again while it has no answer, if it is a GET or has not been sent. It does so by itself if the
+ * server closes the TLS handshake. Thread-safe.
+ */
 final class RepeatableCall {
     /** A slow answer must arrive although routers come and go. */
     private static final int MOST_REPEATS = 3;
@@ -65,7 +69,7 @@ final class RepeatableCall {
 
             @Override
             public void onFailure(Call attempt, IOException failure) {
-                if (settles(attempt)) {
+                if (!retriesHandshake(attempt, failure) && settles(attempt)) {
                     callback.onFailure(attempt, failure);
                 }
             }
@@ -73,6 +77,19 @@ final class RepeatableCall {
         enqueue = () -> call.enqueue(ofLast);
         unanswered.add(this);
         enqueue.run();
+    }
+
+    /** The first handshake of a JVM on a busy machine may miss the server's deadline. Later ones are much faster. */
+    private synchronized boolean retriesHandshake(Call attempt, IOException failure) {
+        boolean retries = attempt == call
+                && !sent
+                && !call.isCanceled()
+                && repeats < MOST_REPEATS
+                && ConnectionFailure.of(failure) == ConnectionFailure.CLOSED;
+        if (retries) {
+            startAgain();
+        }
+        return retries;
     }
 
     private synchronized boolean settles(Call attempt) {
@@ -83,12 +100,16 @@ final class RepeatableCall {
         boolean safe = !sent || request.method().equals("GET");
         boolean due = repeats == 0 || (repeats < MOST_REPEATS && System.nanoTime() - repeatedAt > PAUSE_NANOS);
         if (safe && due && unanswered.contains(this) && !call.isCanceled()) {
-            repeats++;
-            repeatedAt = System.nanoTime();
-            call.cancel();
-            call = client.newCall(request);
-            enqueue.run();
+            startAgain();
         }
+    }
+
+    private void startAgain() {
+        repeats++;
+        repeatedAt = System.nanoTime();
+        call.cancel();
+        call = client.newCall(request);
+        enqueue.run();
     }
 
     synchronized void cancel() {

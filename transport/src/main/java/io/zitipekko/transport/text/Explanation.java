@@ -1,16 +1,12 @@
 package io.zitipekko.transport.text;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -168,8 +164,7 @@ public final class Explanation {
         if (t instanceof UnknownHostException || t instanceof UnresolvedAddressException) {
             return "unknown host: check its spelling, and the DNS server";
         }
-        if (t instanceof SocketTimeoutException
-                || t instanceof HttpTimeoutException
+        if (ConnectionFailure.ofOne(t) == ConnectionFailure.TIMED_OUT
                 || t instanceof ConnectException && message.contains("timed out")) {
             return "it did not respond in time: is the address right, and does the firewall allow the connection?";
         }
@@ -200,12 +195,7 @@ public final class Explanation {
 
     /** Checked last, because other failures also end with a closed connection. */
     private static @Nullable String connectionEnd(Throwable t) {
-        return t instanceof ClosedChannelException
-                        || t instanceof EOFException
-                        || String.valueOf(t.getMessage()).contains("onnection reset")
-                        || "Broken pipe".equals(t.getMessage())
-                ? "the peer closed the connection"
-                : null;
+        return ConnectionFailure.ofOne(t) == ConnectionFailure.CLOSED ? "the peer closed the connection" : null;
     }
 
     private static String message(Throwable t) {

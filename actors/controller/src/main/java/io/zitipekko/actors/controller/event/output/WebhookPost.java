@@ -2,6 +2,7 @@ package io.zitipekko.actors.controller.event.output;
 
 import io.zitipekko.actors.controller.outbound.AddressGuard;
 import io.zitipekko.actors.controller.outbound.GuardedHttp;
+import io.zitipekko.transport.text.ConnectionFailure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -139,6 +140,9 @@ final class WebhookPost {
         }
         if (failure instanceof SSLPeerUnverifiedException) {
             return "the receiver's certificate is for another name";
+        }
+        if (failure instanceof SSLException && ConnectionFailure.of(failure) == ConnectionFailure.CLOSED) {
+            return "the receiver closed the connection";
         }
         return failure instanceof SSLException
                 ? "TLS failed: check the receiver's port and certificate"

@@ -1,0 +1,57 @@
+package io.zitipekko.transport.text;
+
+import java.io.EOFException;
+import java.net.SocketTimeoutException;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.ClosedChannelException;
+import java.security.cert.CertificateException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/**
+ * Why a connection failed. The class of the exception does not tell: a refused certificate and a handshake that the
+ * peer has closed are both an {@link javax.net.ssl.SSLHandshakeException}.
+ */
+public enum ConnectionFailure {
+    /** This side does not accept the peer's certificate. A retry fails again. */
+    CERTIFICATE_REFUSED,
+    /** The peer closed or reset the connection, as a listener does when a handshake takes too long. */
+    CLOSED,
+    TIMED_OUT,
+    OTHER;
+
+    private static final int MAX_DEPTH = 10;
+
+    /** Looks at the causes, and at the suppressed failures of other addresses. The first constant that fits one wins. */
+    public static ConnectionFailure of(Throwable failure) {
+        return related(failure, MAX_DEPTH)
+                .map(ConnectionFailure::ofOne)
+                .min(Enum::compareTo)
+                .orElse(OTHER);
+    }
+
+    private static Stream<Throwable> related(Throwable failure, int depth) {
+        return depth == 0
+                ? Stream.empty()
+                : Stream.concat(
+                        Stream.of(failure),
+                        Stream.concat(Stream.ofNullable(failure.getCause()), Stream.of(failure.getSuppressed()))
+                                .flatMap(next -> related(next, depth - 1)));
+    }
+
+    static ConnectionFailure ofOne(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        if (failure instanceof CertificateException || failure instanceof SSLPeerUnverifiedException) {
+            return CERTIFICATE_REFUSED;
+        }
+        if (failure instanceof ClosedChannelException
+                || failure instanceof EOFException
+                || message.contains("onnection reset")
+                || message.startsWith("Broken pipe")
+                // The JDK's exception does not always have a cause.
+                || message.equals("Remote host terminated the handshake")) {
+            return CLOSED;
+        }
+        return failure instanceof SocketTimeoutException || failure instanceof HttpTimeoutException ? TIMED_OUT : OTHER;
+    }
+}
