@@ -7,6 +7,7 @@ import io.zitipekko.actors.model.entity.Controller;
 import io.zitipekko.config.ControllerConfig.BindPoint;
 import io.zitipekko.config.ControllerConfig.Cluster;
 import io.zitipekko.config.ControllerConfig.WebServer;
+import io.zitipekko.config.section.ChannelSection;
 import io.zitipekko.config.section.ClusterSection;
 import io.zitipekko.config.section.EventsSection;
 import io.zitipekko.config.section.FixedLimits;
@@ -22,6 +23,7 @@ import io.zitipekko.config.section.TlsSection;
 import io.zitipekko.config.section.WebSection;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.identity.CertificateNames;
 import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.identity.Identity;
@@ -133,7 +135,10 @@ public final class ControllerConfigReader {
         Section enrollment = edge.requiredSection("enrollment");
         String trustDomain = trustDomain(identity);
         String apiAddress = WebSection.hostAndPort(api, "address");
-        ControllerSettings.Control control = control(identity, apiAddress);
+        Section ctrl = root.requiredSection("ctrl");
+        Optional<Section> ctrlOptions = ctrl.section("options");
+        ControllerSettings.Control control = control(ctrl, ctrlOptions, identity, apiAddress);
+        ChannelOptions controlChannels = ChannelSection.ofController(ctrlOptions);
         WebSection webSection = new WebSection(
                 file, warnings, clock, !api.bool("disableOidcAutoBinding").orElse(false));
         List<WebServer> web = webSection.servers(
@@ -159,6 +164,8 @@ public final class ControllerConfigReader {
                         enrollmentDuration(enrollment, "edgeIdentity"), enrollmentDuration(enrollment, "edgeRouter")))
                 .withApiSessionTimeout(sessionTimeout(api))
                 .withNetwork(network())
+                .withListenerLimits(TlsSection.listenerLimits(root))
+                .withControlChannels(controlChannels)
                 .withPreferredLeader(cluster.preferredLeader())
                 .withTotpIssuer(totpIssuer(edge))
                 .withKeyFetch(KeyFetchSection.read(edge))
@@ -376,10 +383,9 @@ public final class ControllerConfigReader {
                 .orElse("localhost");
     }
 
-    private ControllerSettings.Control control(Identity identity, String apiAddress) {
-        Section ctrl = root.requiredSection("ctrl");
+    private ControllerSettings.Control control(
+            Section ctrl, Optional<Section> options, Identity identity, String apiAddress) {
         TransportAddress bind = ctrl.requiredAddress("listener");
-        Optional<Section> options = ctrl.section("options");
         Optional<TransportAddress> advertised = options.flatMap(o -> o.address("advertiseAddress"));
         boolean everywhere = bind.host().equals("0.0.0.0") || bind.host().equals("::");
         TransportAddress advertise = advertised.orElseGet(() ->

@@ -213,7 +213,8 @@ public final class RouterConfigReader {
                         root, WebSection.ofRouter(file, warnings, clock).servers(root, reloading, identity)),
                 FleetSection.ofRouter(root, ctrl),
                 tunnel,
-                AllowSection.read(root));
+                AllowSection.read(root),
+                TlsSection.listenerLimits(root));
         settings.link().listeners().stream()
                 .map(listener -> listener.advertise())
                 .filter(address -> !address.type().equals("tls"))

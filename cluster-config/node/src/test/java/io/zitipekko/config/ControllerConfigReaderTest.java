@@ -362,14 +362,27 @@ final class ControllerConfigReaderTest {
         refused(FULL.replace(edge, "  oidc: {accessTokenDuration: 10s}\n" + edge), "edge.oidc.accessTokenDuration");
         refused(FULL.replace(edge, "  oidc: {refreshTokenDuration: 10m}\n" + edge), "refreshTokenDuration", "31m");
         refused(FULL.replace(edge, "  authRateLimiter: {maxSize: 10}\n" + edge), "edge.authRateLimiter.maxSize");
-        refused(FULL.replace(ctrl, "    connectTimeoutMs: 100\n" + ctrl), "ctrl.options.connectTimeoutMs");
         refused(FULL.replace(ctrl, "    maxOutstandingConnects: 1\n" + ctrl), "ctrl.options.maxOutstandingConnects");
         refused(FULL.replace("  dataDir:", "  nonMemberGrace: 5s\n  dataDir:"), "cluster.nonMemberGrace");
-        refused(FULL + "tls: {handshakeTimeout: 1s}\n", "tls.handshakeTimeout: '1s'", "5s or more");
         refused(FULL + "tls: {rateLimiter: {enabled: true}}\n", "tls.rateLimiter.enabled");
         assertThat(read(FULL + "tls: {handshakeTimeout: 5s, rateLimiter: {enabled: false}}\n")
                         .warnings())
-                .anyMatch(w -> w.contains("tls has no effect"));
+                .anyMatch(w -> w.contains("tls.rateLimiter has no effect"));
+    }
+
+    @Test
+    void aBusyPeerHasTwentySecondsForEachStepUnlessTheFileSaysOtherwise() throws IOException {
+        String ctrl = "    advertiseAddress:";
+
+        ControllerSettings usual = read(FULL).settings();
+        ControllerSettings strict = read(FULL.replace(ctrl, "    connectTimeoutMs: 100\n" + ctrl)
+                        + "tls: {handshakeTimeout: 1s}\n")
+                .settings();
+
+        assertThat(usual.listenerLimits().handshakeTimeout()).hasSeconds(20);
+        assertThat(usual.controlChannels().helloTimeout()).hasSeconds(20);
+        assertThat(strict.listenerLimits().handshakeTimeout()).hasSeconds(1);
+        assertThat(strict.controlChannels().helloTimeout()).hasMillis(100);
     }
 
     @Test

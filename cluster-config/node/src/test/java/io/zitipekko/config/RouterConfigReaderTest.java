@@ -162,7 +162,8 @@ final class RouterConfigReaderTest {
                         .from())
                 .contains(new LocalInterface("eth1"));
         refused(web.replace("5000ms", "1s"), "web[0].options.readTimeout");
-        refused(FULL + "tls: {handshakeTimeout: 1s}\n", "tls.handshakeTimeout");
+        assertThat(read(FULL + "tls: {handshakeTimeout: 1s}\n").listenerLimits().handshakeTimeout())
+                .hasSeconds(1);
         refused(FULL + "transport: {wss: {readTimeout: 1}}\n", "transport.wss.readTimeout");
         refused(
                 FULL.replace("outQueueSize: 4", "maxOutstandingConnects: 2"),
@@ -219,7 +220,7 @@ final class RouterConfigReaderTest {
                     assertThat(options.connectTimeout()).isEqualTo(Duration.ofSeconds(5));
                     assertThat(options.helloTimeout()).isEqualTo(Duration.ofSeconds(20));
                 });
-        assertThat(usual.link().listeners().get(0).options().helloTimeout()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(usual.link().listeners().get(0).options().helloTimeout()).isEqualTo(Duration.ofSeconds(20));
 
         ChannelOptions set = read(FULL.replace("split: false", "options: {connectTimeout: 9s}"))
                 .link()

@@ -3,7 +3,7 @@ package io.zitipekko.transport.channel;
 import java.time.Duration;
 
 /**
- * Limits and times of channels. The defaults are those of protocol/01.
+ * Limits and times of channels. The defaults are those of protocol/01, but with more time for the Hello.
  *
  * @param helloTimeout time for the Hello and its Result, or for a whole dial
  * @param maxMessageBytes headers and body together; a longer message ends the connection
@@ -21,8 +21,10 @@ public record ChannelOptions(
         Duration firstResponseGrace,
         Duration startupDelay,
         Duration connectTimeout) {
-    /** Time that a dialer gives TLS and the Hello after the connection. */
-    private static final Duration DIALED_HELLO = Duration.ofSeconds(15);
+    /** A busy machine needs many seconds for it. So does a slow line with a full queue. */
+    private static final Duration HELLO = Duration.ofSeconds(20);
+
+    private static final Duration CONNECT = Duration.ofSeconds(5);
 
     /** OpenZiti's SDKs send each write of an application as one message, however long. Routers take this much. */
     private static final int LONGEST_WRITE = 64 << 20;
@@ -33,26 +35,11 @@ public record ChannelOptions(
     private static final int LONGEST_PAYLOAD = LONGEST_WRITE + (64 << 10);
 
     public static final ChannelOptions CONTROL = new ChannelOptions(
-            Duration.ofSeconds(5),
-            128 << 20,
-            64 << 20,
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(60),
-            Duration.ofSeconds(5));
+            HELLO, 128 << 20, 64 << 20, Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(5));
     public static final ChannelOptions LINK = new ChannelOptions(
-            Duration.ofSeconds(5),
-            LONGEST_PAYLOAD,
-            4 << 20,
-            Duration.ofSeconds(60),
-            Duration.ofSeconds(120),
-            Duration.ofSeconds(3));
+            HELLO, LONGEST_PAYLOAD, 4 << 20, Duration.ofSeconds(60), Duration.ofSeconds(120), Duration.ofSeconds(3));
     public static final ChannelOptions EDGE = new ChannelOptions(
-            Duration.ofSeconds(5),
-            LONGEST_PAYLOAD,
-            4 << 20,
-            Duration.ofSeconds(60),
-            Duration.ofSeconds(60),
-            Duration.ZERO);
+            HELLO, LONGEST_PAYLOAD, 4 << 20, Duration.ofSeconds(60), Duration.ofSeconds(60), Duration.ZERO);
 
     /** Options with one time for the connection, TLS and the Hello together. */
     public ChannelOptions(
@@ -72,19 +59,16 @@ public record ChannelOptions(
                 helloTimeout);
     }
 
-    /**
-     * These options with more time for TLS and the Hello of a dial. Behind a full queue on a slow line, each of their
-     * round trips takes seconds. The connection gets no more time, because after a cut a new attempt is faster.
-     */
+    /** These options with less time for the TCP connection of a dial, because after a cut a new attempt is faster. */
     public ChannelOptions forDialer() {
         return new ChannelOptions(
-                helloTimeout.plus(DIALED_HELLO),
-                maxMessageBytes,
-                laneBytes,
-                closeUnresponsive,
-                firstResponseGrace,
-                startupDelay,
-                connectTimeout);
+                helloTimeout, maxMessageBytes, laneBytes, closeUnresponsive, firstResponseGrace, startupDelay, CONNECT);
+    }
+
+    /** These options with one time for the connection, TLS and the Hello together. */
+    public ChannelOptions withHelloTimeout(Duration timeout) {
+        return new ChannelOptions(
+                timeout, maxMessageBytes, laneBytes, closeUnresponsive, firstResponseGrace, startupDelay);
     }
 
     /** For a router's channels with SDKs. A small heap has a lower limit, so that a few connections cannot use it up. */

@@ -129,13 +129,13 @@ class ChannelOverTlsTest {
         acceptor.decide = (hello, peer) -> CompletableFuture.supplyAsync(
                 () -> Acceptor.accept("peer"), CompletableFuture.delayedExecutor(2200, TimeUnit.MILLISECONDS));
         ChannelOptions connectsWithinTwoSeconds = new ChannelOptions(
-                        Duration.ofSeconds(2),
-                        1 << 20,
-                        1 << 20,
-                        Duration.ofMinutes(1),
-                        Duration.ofMinutes(1),
-                        Duration.ZERO)
-                .forDialer();
+                ChannelOptions.CONTROL.helloTimeout(),
+                1 << 20,
+                1 << 20,
+                Duration.ofMinutes(1),
+                Duration.ofMinutes(1),
+                Duration.ZERO,
+                Duration.ofSeconds(2));
 
         Channel client = dial(spec(ROUTER, "localhost", Headers.EMPTY, false, connectsWithinTwoSeconds))
                 .get(60, TimeUnit.SECONDS);

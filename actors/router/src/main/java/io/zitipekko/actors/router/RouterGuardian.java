@@ -59,7 +59,6 @@ import io.zitipekko.transport.memory.SharedMemory;
 import io.zitipekko.transport.metrics.TlsCounts;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.listener.ClientAuth;
-import io.zitipekko.transport.tls.listener.ListenerLimits;
 import io.zitipekko.transport.tls.listener.SharedTlsListener;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import io.zitipekko.transport.trace.Tracer;
@@ -433,7 +432,7 @@ public final class RouterGuardian extends AbstractBehavior<RouterGuardian.Comman
                         a.host(),
                         a.port(),
                         protocols,
-                        ListenerLimits.DEFAULT,
+                        settings.listenerLimits(),
                         (peer, what, reason) -> refusals.refused(
                                 RefusalReporter.RequestKind.CONNECTION,
                                 "unknown peer",

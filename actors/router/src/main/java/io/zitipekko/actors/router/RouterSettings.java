@@ -13,6 +13,7 @@ import io.zitipekko.transport.dial.LocalInterface;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.resume.WaitingConnections;
 import io.zitipekko.transport.retry.Backoff;
+import io.zitipekko.transport.tls.listener.ListenerLimits;
 import io.zitipekko.transport.tls.listener.TlsVersions;
 import io.zitipekko.transport.websocket.WebSocketOptions;
 import io.zitipekko.transport.xgress.XgressOptions;
@@ -43,6 +44,7 @@ import java.util.function.Supplier;
  * @param fleet its port for the actor cluster of a fleet, if it joins that
  * @param tunnel settings of its tunneler, if it hosts or dials services itself
  * @param allowed the limits that its owner has set, for its tunneler and its terminators
+ * @param listenerLimits limits of its TLS listeners
  */
 public record RouterSettings(
         RouterId id,
@@ -59,7 +61,8 @@ public record RouterSettings(
         Monitoring watching,
         Optional<FleetPort> fleet,
         Optional<Tunnel> tunnel,
-        AllowList allowed) {
+        AllowList allowed,
+        ListenerLimits listenerLimits) {
     public RouterSettings {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(identity, "identity");
@@ -96,7 +99,8 @@ public record RouterSettings(
                 watching,
                 fleet,
                 Optional.empty(),
-                AllowList.OPEN);
+                AllowList.OPEN,
+                ListenerLimits.DEFAULT);
     }
 
     /** The same, with these limits in place of those of the same kind. */
@@ -116,7 +120,8 @@ public record RouterSettings(
                 watching,
                 fleet,
                 tunnel,
-                other.over(allowed));
+                other.over(allowed),
+                listenerLimits);
     }
 
     /** A router without web servers that joins no actor cluster. */

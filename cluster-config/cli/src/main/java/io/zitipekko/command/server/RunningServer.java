@@ -64,6 +64,7 @@ final class RunningServer {
     /** The server owns these sockets, so that either node can restart alone. */
     private final List<HostPort> sharedAddresses;
 
+    private final ListenerLimits limits;
     private final @Nullable Integer routerPort;
     private final StrictOption strict;
     private final RouterRun router;
@@ -75,6 +76,7 @@ final class RunningServer {
     /** @param routerPort the port that the user expects; null for any */
     RunningServer(ServerHome home, ControllerConfig config, @Nullable Integer routerPort, StrictOption strict) {
         this.sharedAddresses = home.sharedAddresses(config);
+        this.limits = config.settings().listenerLimits();
         this.strict = strict;
         this.home = home;
         this.routerPort = routerPort;
@@ -89,7 +91,7 @@ final class RunningServer {
     int run() throws IOException {
         List<SharedPort> shared = new ArrayList<>();
         try {
-            sharedAddresses.forEach(address -> shared.add(SharedPort.open(address, ListenerLimits.DEFAULT)));
+            sharedAddresses.forEach(address -> shared.add(SharedPort.open(address, limits)));
             if (start()) {
                 keepAdministrator();
             }

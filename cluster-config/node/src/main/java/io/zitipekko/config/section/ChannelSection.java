@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Reads the channel options of a router's file. All kinds of channels have the same ones (protocol/07 sections 11 to
+ * Reads the channel options of a config file. All kinds of channels have the same ones (protocol/07 sections 11 to
  * 13).
  */
 public final class ChannelSection {
@@ -18,8 +18,7 @@ public final class ChannelSection {
         }
         Section o = section.get();
         o.ignore("outQueueSize", "maxQueuedConnects", "maxOutstandingConnects", "writeTimeout");
-        Optional<Duration> named = o.duration("connectTimeout")
-                .or(() -> o.integer("connectTimeoutMs", 0, Integer.MAX_VALUE).map(Duration::ofMillis));
+        Optional<Duration> named = connectTimeout(o);
         if (named.isEmpty()) {
             return d;
         }
@@ -28,12 +27,19 @@ public final class ChannelSection {
             String key = o.has("connectTimeout") ? "connectTimeout" : "connectTimeoutMs";
             throw o.wrong(key, o.text(key).orElse(""), key.endsWith("Ms") ? "30 to 60000" : "30ms to 60s");
         }
-        return new ChannelOptions(
-                timeout,
-                d.maxMessageBytes(),
-                d.laneBytes(),
-                d.closeUnresponsive(),
-                d.firstResponseGrace(),
-                d.startupDelay());
+        return d.withHelloTimeout(timeout);
+    }
+
+    /** A controller's {@code ctrl.options}. Zero means the default. */
+    public static ChannelOptions ofController(Optional<Section> options) {
+        return options.flatMap(ChannelSection::connectTimeout)
+                .filter(timeout -> timeout.compareTo(Duration.ZERO) > 0)
+                .map(ChannelOptions.CONTROL::withHelloTimeout)
+                .orElse(ChannelOptions.CONTROL);
+    }
+
+    private static Optional<Duration> connectTimeout(Section options) {
+        return options.duration("connectTimeout").or(() -> options.integer("connectTimeoutMs", 0, Integer.MAX_VALUE)
+                .map(Duration::ofMillis));
     }
 }

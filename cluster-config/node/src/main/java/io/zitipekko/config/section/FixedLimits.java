@@ -1,9 +1,7 @@
 package io.zitipekko.config.section;
 
 import io.zitipekko.config.ConfigException;
-import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.text.GoDuration;
-import io.zitipekko.transport.tls.listener.ListenerLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,14 +26,8 @@ public final class FixedLimits {
     /** @throws ConfigException if the file is stricter than this controller can be */
     public static void checkController(Section root) {
         checkTls(root);
-        for (Section options : root.peek("ctrl", "options")) {
-            Duration hello = ChannelOptions.CONTROL.helloTimeout();
-            atLeast(options, "connectTimeout", hello);
-            if (!options.has("connectTimeout")) {
-                atLeast(options, "connectTimeoutMs", hello.toMillis());
-            }
-            atLeast(options, "maxOutstandingConnects", OUTSTANDING_CONNECTS);
-        }
+        root.peek("ctrl", "options")
+                .forEach(options -> atLeast(options, "maxOutstandingConnects", OUTSTANDING_CONNECTS));
         root.peek("cluster").forEach(cluster -> atLeast(cluster, "nonMemberGrace", NON_MEMBER_GRACE));
         root.peek("edge", "authRateLimiter").stream()
                 .filter(limiter -> limiter.bool("enabled").orElse(true))
@@ -60,7 +52,6 @@ public final class FixedLimits {
     }
 
     private static void checkTls(Section root) {
-        root.peek("tls").forEach(tls -> atLeast(tls, "handshakeTimeout", ListenerLimits.DEFAULT.handshakeTimeout()));
         for (Section limiter : root.peek("tls", "rateLimiter")) {
             if (limiter.bool("enabled").orElse(false)) {
                 throw stricter(limiter, "enabled", "false");

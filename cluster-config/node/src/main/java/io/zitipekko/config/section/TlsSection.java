@@ -1,6 +1,9 @@
 package io.zitipekko.config.section;
 
 import io.zitipekko.transport.tls.engine.NativeTls;
+import io.zitipekko.transport.tls.listener.ListenerLimits;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Reads the section {@code tls} of a controller's or router's config file. */
 public final class TlsSection {
@@ -13,10 +16,20 @@ public final class TlsSection {
      * inside a router.
      */
     public static void apply(Section root) {
-        if (root.peek("tls").stream().noneMatch(tls -> tls.has(KEY))) {
-            return; // OpenZiti's keys of this section have no effect, and get one warning
-        }
-        Section tls = root.requiredSection("tls");
+        root.peek("tls").forEach(TlsSection::applyPostQuantum);
+    }
+
+    /** A timeout of zero means the default. */
+    public static ListenerLimits listenerLimits(Section root) {
+        Optional<Section> section = root.section("tls");
+        section.ifPresent(tls -> tls.tolerate(KEY));
+        return section.flatMap(tls -> tls.duration("handshakeTimeout"))
+                .filter(timeout -> timeout.compareTo(Duration.ZERO) > 0)
+                .map(ListenerLimits.DEFAULT::withHandshakeTimeout)
+                .orElse(ListenerLimits.DEFAULT);
+    }
+
+    private static void applyPostQuantum(Section tls) {
         String value = tls.text(KEY).filter(text -> !text.isBlank()).orElse(NativeTls.PREFERRED);
         if (value.equalsIgnoreCase(NativeTls.REQUIRED)) {
             NativeTls.require();

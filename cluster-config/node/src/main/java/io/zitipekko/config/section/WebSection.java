@@ -14,6 +14,7 @@ import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.IdentityConfig;
 import io.zitipekko.transport.identity.ReloadingIdentity;
 import io.zitipekko.transport.tls.engine.NativeTls;
+import io.zitipekko.transport.tls.listener.ListenerLimits;
 import io.zitipekko.transport.tls.listener.TlsVersions;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -31,6 +32,9 @@ import java.util.function.Supplier;
  * with a warning.
  */
 public final class WebSection {
+    /** A busy client may need as long for its first request as for the handshake. */
+    private static final Duration FIRST_REQUEST = ListenerLimits.HANDSHAKE;
+
     private static final String OIDC = "edge-oidc";
     private static final String METRICS = "metrics";
     private static final String TLS_1_2 = "TLS1.2";
@@ -266,8 +270,8 @@ public final class WebSection {
 
     private static Timeouts timeouts(Optional<Section> options) {
         return new Timeouts(
-                options.flatMap(o -> o.duration("readTimeout")).orElse(Duration.ofSeconds(5)),
-                options.flatMap(o -> o.duration("idleTimeout")).orElse(Duration.ofSeconds(5)),
+                options.flatMap(o -> o.duration("readTimeout")).orElse(FIRST_REQUEST),
+                options.flatMap(o -> o.duration("idleTimeout")).orElse(FIRST_REQUEST),
                 options.flatMap(o -> o.duration("writeTimeout")).orElse(Duration.ofSeconds(10)));
     }
 

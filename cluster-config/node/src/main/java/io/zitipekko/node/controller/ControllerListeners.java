@@ -5,7 +5,6 @@ import io.zitipekko.node.NodeException;
 import io.zitipekko.transport.address.HostPort;
 import io.zitipekko.transport.refusal.RefusalSink;
 import io.zitipekko.transport.text.Explanation;
-import io.zitipekko.transport.tls.listener.ListenerLimits;
 import io.zitipekko.transport.tls.listener.SharedTlsListener;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.util.ArrayList;
@@ -72,7 +71,7 @@ final class ControllerListeners {
                             at.host(),
                             at.port(),
                             socket.getValue(),
-                            ListenerLimits.DEFAULT,
+                            file.settings().listenerLimits(),
                             refusals.apply(at.toString()))
                     .<Void>handle((listener, failure) -> {
                         if (failure == null) {

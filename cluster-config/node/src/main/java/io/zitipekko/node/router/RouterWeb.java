@@ -21,7 +21,6 @@ import io.zitipekko.transport.metrics.PrometheusText;
 import io.zitipekko.transport.refusal.RefusalLog;
 import io.zitipekko.transport.text.Explanation;
 import io.zitipekko.transport.tls.TlsPeer;
-import io.zitipekko.transport.tls.listener.ListenerLimits;
 import io.zitipekko.transport.tls.listener.SharedTlsListener;
 import io.zitipekko.transport.tls.listener.TlsServerProtocol;
 import java.time.Clock;
@@ -105,7 +104,7 @@ final class RouterWeb {
                         address.host(),
                         address.port(),
                         List.of(http),
-                        ListenerLimits.DEFAULT,
+                        settings.listenerLimits(),
                         RefusalLog.to(LoggerFactory.getLogger(SharedTlsListener.class)))
                 .<Void>handle((listener, failure) -> {
                     if (failure != null) {

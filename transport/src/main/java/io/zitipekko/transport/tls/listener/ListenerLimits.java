@@ -15,6 +15,9 @@ import java.time.Duration;
  */
 public record ListenerLimits(
         Duration handshakeTimeout, int maxHandshakesPerAddress, int maxConnections, Duration lastBytesTimeout) {
+    /** The first handshake of a JVM takes a busy machine many seconds. The quotas bound what a silent peer can hold. */
+    public static final Duration HANDSHAKE = Duration.ofSeconds(20);
+
     /** Slow peers need it for what their socket and its stage can hold. */
     public static final Duration LAST_BYTES = Duration.ofMinutes(1);
 
@@ -28,7 +31,7 @@ public record ListenerLimits(
 
     /** As many connections as fit into the heap of this JVM, and into the memory of its machine or container. */
     public static final ListenerLimits DEFAULT = new ListenerLimits(
-            Duration.ofSeconds(5), 256, connectionsFor(Runtime.getRuntime().maxMemory(), totalMemory()));
+            HANDSHAKE, 256, connectionsFor(Runtime.getRuntime().maxMemory(), totalMemory()));
 
     public ListenerLimits {
         if (handshakeTimeout.isNegative() || handshakeTimeout.isZero()) {

@@ -3,10 +3,12 @@ package io.zitipekko.actors.controller.settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import io.zitipekko.actors.model.entity.Controller.ApiAddress;
 import io.zitipekko.transport.address.TransportAddress;
+import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.channel.message.VersionInfo;
 import io.zitipekko.transport.identity.Identity;
 import io.zitipekko.transport.identity.KnownRetirements;
 import io.zitipekko.transport.pki.CertificateAuthority;
+import io.zitipekko.transport.tls.listener.ListenerLimits;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +37,8 @@ import java.util.function.Supplier;
  * @param fleet the controller's part in the cluster of a router fleet; empty if it has none
  * @param maxStaleness how long it may decide without confirmation from a quorum; empty for no limit
  * @param publicName its name for browsers; empty if it has none
+ * @param listenerLimits limits of its TLS listeners
+ * @param controlChannels options of the channels that routers open
  */
 @RecordBuilder
 public record ControllerSettings(
@@ -55,7 +59,9 @@ public record ControllerSettings(
         Optional<FleetSettings> fleet,
         Optional<Duration> maxStaleness,
         Optional<PublicName> publicName,
-        HistorySettings history)
+        HistorySettings history,
+        ListenerLimits listenerLimits,
+        ChannelOptions controlChannels)
         implements ControllerSettingsBuilder.With {
     public static final Duration DEFAULT_API_SESSION_TIMEOUT = Duration.ofMinutes(30);
     public static final String DEFAULT_TOTP_ISSUER = "openziti.io";
@@ -92,7 +98,9 @@ public record ControllerSettings(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                HistorySettings.OFF);
+                HistorySettings.OFF,
+                ListenerLimits.DEFAULT,
+                ChannelOptions.CONTROL);
     }
 
     /** The retired keys and routers, which limit every check of a certificate at this controller. */

@@ -102,7 +102,7 @@ final class EdgeOverTlsTest {
                         Headers.builder()
                                 .string(EdgeHeader.SESSION_TOKEN, token)
                                 .build(),
-                        ChannelOptions.EDGE.forDialer(),
+                        ChannelOptions.EDGE,
                         false,
                         Map.of()),
                 channel -> new ChannelHandler() {

@@ -15,7 +15,6 @@ import io.zitipekko.transport.channel.ChannelAcceptor;
 import io.zitipekko.transport.channel.ChannelHandler;
 import io.zitipekko.transport.channel.ChannelKind;
 import io.zitipekko.transport.channel.ChannelListener;
-import io.zitipekko.transport.channel.ChannelOptions;
 import io.zitipekko.transport.channel.Message;
 import io.zitipekko.transport.channel.hello.Hello;
 import io.zitipekko.transport.channel.hello.HelloAnswer;
@@ -73,7 +72,7 @@ public final class ControlAcceptor implements ChannelAcceptor {
     public TlsServerProtocol protocol(ClassicActorSystemProvider system) {
         ControllerSettings settings = state.settings();
         ChannelListener listener =
-                ChannelListener.create(system, ChannelKind.CONTROL, ChannelOptions.CONTROL, settings::nodeId, this);
+                ChannelListener.create(system, ChannelKind.CONTROL, settings.controlChannels(), settings::nodeId, this);
         return new TlsServerProtocol(
                 Set.of(ChannelKind.CONTROL.alpn()),
                 settings.identity(),
