@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,9 +26,12 @@ public final class ControllerRun {
     private final UnaryOperator<ControllerConfig> defaults;
     private final Supplier<CompletionStage<?>> beforeStop;
     /** The hooks of earlier starts last as long as the process, so they must not hold their controllers. */
-    private @Nullable ControllerNode node;
+    private @Nullable Start latest;
 
     private CompletionStage<?> stopped = CompletableFuture.completedFuture(null);
+    private volatile boolean ending;
+
+    private record Start(CompletableFuture<ControllerNode> node, CompletableFuture<Void> abort) {}
 
     /**
      * @param defaults sets what the file leaves open
@@ -51,11 +55,14 @@ public final class ControllerRun {
             config.warnings().forEach(LOG::warn);
             try {
                 ControllerNode started = start(config);
+                if (started == null) {
+                    return 0;
+                }
                 ready.accept(config, started);
                 CompletableFuture<String> newStart = started.newStart().toCompletableFuture();
                 CompletableFuture<?> stuck = started.stuck().toCompletableFuture();
                 int code = Foreground.untilStopped(
-                        () -> beforeStop.get().thenCompose(done -> stop()),
+                        this::stopAll,
                         CompletableFuture.anyOf(newStart, stuck, started.ended().toCompletableFuture()));
                 if (stuck.isDone()) {
                     return ServiceManager.START_AGAIN;
@@ -67,7 +74,7 @@ public final class ControllerRun {
                     return code;
                 }
                 LOG.warn("restarting this controller: {}", newStart.join());
-                if (!Foreground.hasStopped(stop()) || ServiceManager.startsAgain()) {
+                if (!Foreground.hasStopped(stopLatest()) || ServiceManager.startsAgain()) {
                     return ServiceManager.START_AGAIN;
                 }
             } catch (CommandFailure e) {
@@ -80,9 +87,17 @@ public final class ControllerRun {
         }
     }
 
-    private ControllerNode start(ControllerConfig config) {
-        CompletableFuture<ControllerNode> starting =
-                ControllerNode.start(config, Clock.systemUTC()).toCompletableFuture();
+    /** Returns null if the controller was stopped meanwhile. */
+    private @Nullable ControllerNode start(ControllerConfig config) {
+        CompletableFuture<ControllerNode> starting;
+        synchronized (this) {
+            if (ending) {
+                return null;
+            }
+            CompletableFuture<Void> abort = new CompletableFuture<>();
+            starting = ControllerNode.start(config, Clock.systemUTC(), abort).toCompletableFuture();
+            latest = new Start(starting, abort);
+        }
         if (config.cluster().host().isPresent()) {
             // A member may wait for its cluster without end. That must not block the boot or a package upgrade.
             CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS).execute(() -> {
@@ -91,10 +106,11 @@ public final class ControllerRun {
                 }
             });
         }
-        ControllerNode started = Foreground.await(starting);
-        synchronized (this) {
-            node = started;
+        Foreground.untilStopped(this::stopAll, starting);
+        if (ending) {
+            return null;
         }
+        ControllerNode started = Foreground.await(starting);
         LOG.info(
                 "controller {} is ready: API at https://{}, routers at {}",
                 config.settings().nodeId(),
@@ -103,11 +119,27 @@ public final class ControllerRun {
         return started;
     }
 
-    /** Stops the running controller. A second call waits for the same stop. */
-    public synchronized CompletionStage<?> stop() {
-        if (node != null) {
-            stopped = node.stop();
-            node = null;
+    private CompletionStage<?> stopAll() {
+        ending = true;
+        return beforeStop.get().thenCompose(done -> stop());
+    }
+
+    /** Stops the controller for good, also while it starts. A second call waits for the same stop. */
+    public CompletionStage<?> stop() {
+        ending = true;
+        return stopLatest();
+    }
+
+    private synchronized CompletionStage<?> stopLatest() {
+        Start start = latest;
+        if (start != null) {
+            latest = null;
+            // A start that fails leaves nothing running.
+            stopped = start.node()
+                    .handle((node, failure) ->
+                            failure == null ? node.stop() : CompletableFuture.completedStage(Done.getInstance()))
+                    .thenCompose(stopping -> stopping);
+            start.abort().complete(null);
         }
         return stopped;
     }

@@ -70,6 +70,8 @@ final class RunningServer {
     private final RouterRun router;
     private final ControllerRun controller;
     private final CompletableFuture<Integer> exit = new CompletableFuture<>();
+    /** Completes when the router has started or failed, so that it can be stopped. */
+    private CompletableFuture<?> routerStart = CompletableFuture.completedFuture(null);
     /** The latest start. */
     private volatile @Nullable Controller running;
 
@@ -101,7 +103,7 @@ final class RunningServer {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new CommandFailure(Explanation.of(e), e);
         } finally {
-            Foreground.hasStopped(router.stop());
+            Foreground.hasStopped(routerStart.handle((started, failure) -> router.stop()).thenCompose(stop -> stop));
             Foreground.hasStopped(controller.stop());
             shared.forEach(SharedPort::close);
         }
@@ -136,6 +138,7 @@ final class RunningServer {
         if (Files.exists(home.routerFile())) {
             prepareRouter(started.config(), login);
             CompletableFuture<Router> listening = new CompletableFuture<>();
+            routerStart = CompletableFuture.anyOf(listening, exit);
             inThread("router", () -> {
                 int code = router.run((settings, node) -> listening.complete(new Router(settings, node)));
                 // The network needs its controller also without this router.

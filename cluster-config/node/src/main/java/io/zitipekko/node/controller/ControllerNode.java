@@ -116,9 +116,14 @@ public final class ControllerNode {
      * of several first waits for its log. Fails with a single cause and then leaves nothing running.
      */
     public static CompletionStage<ControllerNode> start(ControllerConfig file, Clock clock) {
+        return start(file, clock, new CompletableFuture<Void>());
+    }
+
+    /** @param abort fails the start if it still waits for other controllers. A start that needs none goes on */
+    public static CompletionStage<ControllerNode> start(ControllerConfig file, Clock clock, CompletionStage<?> abort) {
         NativeTls.prepare();
         return file.cluster().host().isPresent()
-                ? MemberStart.start(file, clock)
+                ? MemberStart.start(file, clock, abort)
                 : start(file, clock, context -> CompletableFuture.completedFuture(null));
     }
 

@@ -96,7 +96,12 @@ final class ControllerSystem {
 
     /** Starts a controller that continues its log, or begins one alone. */
     static CompletionStage<ControllerSystem> start(ControllerConfig file, Clock clock) {
-        return start(file, clock, holdsLog(file) ? Beginning.CONTINUED : Beginning.FIRST, new RemovedMembers());
+        return start(
+                file,
+                clock,
+                holdsLog(file) ? Beginning.CONTINUED : Beginning.FIRST,
+                new RemovedMembers(),
+                new CompletableFuture<>());
     }
 
     /**
@@ -104,9 +109,14 @@ final class ControllerSystem {
      *
      * @param beginning counts only for a controller with an address for others
      * @param former learns which controllers were removed
+     * @param aborted ends the wait for the model with this reason
      */
     static CompletionStage<ControllerSystem> start(
-            ControllerConfig file, Clock clock, Beginning beginning, RemovedMembers former) {
+            ControllerConfig file,
+            Clock clock,
+            Beginning beginning,
+            RemovedMembers former,
+            CompletionStage<RuntimeException> aborted) {
         Optional<NodeException> unfinished = UnfinishedImport.refusal(file.dataDir());
         if (unfinished.isPresent()) {
             return CompletableFuture.failedFuture(unfinished.get());
@@ -152,7 +162,8 @@ final class ControllerSystem {
                                                         .withSnapshots(snapshots(
                                                                 s.settings().config())),
                                                 former,
-                                                question(s, door, file))
+                                                question(s, door, file),
+                                                aborted)
                                         .thenApply(m -> {
                                             model.complete(m);
                                             certificates.open();
@@ -170,11 +181,9 @@ final class ControllerSystem {
         var unused = model.thenAccept(log -> LogNames.addController(log::view, system.getWhenTerminated()));
         return started.thenCompose(running ->
                         model.thenCombine(http, (log, done) -> new ControllerSystem(system, log, running, file, door)))
-                .exceptionallyCompose(failure -> {
-                    system.terminate();
-                    file.stopWatching();
-                    return CompletableFuture.failedFuture(failure);
-                });
+                .exceptionallyCompose(failure -> shutDown(system, file)
+                        .handle((done, unclean) -> done)
+                        .thenCompose(done -> CompletableFuture.failedFuture(failure)));
     }
 
     private static RemovalQuestion question(ActorSystem<?> system, MemberEndpoint door, ControllerConfig file) {
@@ -328,16 +337,20 @@ final class ControllerSystem {
         return running;
     }
 
-    /**
-     * Stops everything. Completes when the store is closed and the shutdown has finished. Each phase of the shutdown
-     * has a time limit: a TLS connection of the cluster port that the other side never closes would otherwise block the
-     * actor system forever.
-     */
+    /** Stops everything. Completes when the store is closed and the shutdown has finished. */
     CompletionStage<Done> stop() {
         return CompletableFuture.runAsync(model::close)
                 .handle((done, failure) -> done)
-                .thenCompose(v -> CoordinatedShutdown.get(Adapter.toClassic(system))
-                        .runAll(CoordinatedShutdown.actorSystemTerminateReason()))
+                .thenCompose(v -> shutDown(system, file));
+    }
+
+    /**
+     * Each phase of the shutdown has a time limit: a TLS connection of the cluster port that the other side never closes
+     * would otherwise block the actor system forever.
+     */
+    private static CompletionStage<Done> shutDown(ActorSystem<?> system, ControllerConfig file) {
+        return CoordinatedShutdown.get(Adapter.toClassic(system))
+                .runAll(CoordinatedShutdown.actorSystemTerminateReason())
                 .whenComplete((done, failure) -> file.stopWatching());
     }
 }

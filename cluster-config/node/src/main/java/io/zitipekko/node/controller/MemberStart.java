@@ -50,6 +50,7 @@ final class MemberStart implements MemberCalls {
     private final OtherControllers others;
     private final CompletableFuture<ControllerSystem> system = new CompletableFuture<>();
     private final CompletableFuture<ControllerNode> node = new CompletableFuture<>();
+    private final CompletableFuture<RuntimeException> aborted = new CompletableFuture<>();
 
     /** Completes when the port for other controllers is open; null while this controller waits. */
     private @Nullable CompletableFuture<Void> begun;
@@ -76,14 +77,34 @@ final class MemberStart implements MemberCalls {
         this.others = new OtherControllers(file, door);
     }
 
-    /** Starts the controller. Completes when it serves, which may be long after the call. */
-    static CompletionStage<ControllerNode> start(ControllerConfig file, Clock clock) {
+    /**
+     * Starts the controller. Completes when it serves, which may be long after the call.
+     *
+     * @param abort ends the wait for the other controllers
+     */
+    static CompletionStage<ControllerNode> start(ControllerConfig file, Clock clock, CompletionStage<?> abort) {
         // The others refuse a certificate that ended while this controller was down.
         new ControllerCertificates(file, List::of, clock, LOG::warn).renew().forEach(LOG::warn);
         MemberStart start = new MemberStart(file, clock);
-        return ControllerSystem.holdsLog(file)
+        CompletionStage<ControllerNode> started = ControllerSystem.holdsLog(file)
                 ? start.goOn()
                 : start.openDoors().thenCompose(open -> start.awaitNetwork());
+        abort.thenRun(start::abort);
+        return started;
+    }
+
+    private void abort() {
+        NodeException reason = new NodeException("this controller was stopped while " + state);
+        aborted.complete(reason);
+        synchronized (this) {
+            if (begun != null) {
+                // Its actor system ends first, and then fails the start.
+                return;
+            }
+            begun = CompletableFuture.failedFuture(reason);
+        }
+        file.stopWatching();
+        system.completeExceptionally(reason);
     }
 
     private CompletionStage<Void> openDoors() {
@@ -184,8 +205,8 @@ final class MemberStart implements MemberCalls {
     private synchronized CompletionStage<Void> begin(ControllerSystem.Beginning beginning) {
         if (begun == null) {
             joining = beginning == ControllerSystem.Beginning.JOINING;
-            begun = CompletableFuture.runAsync(
-                    () -> ControllerSystem.start(file, clock, beginning, former).whenComplete((controller, failure) -> {
+            begun = CompletableFuture.runAsync(() -> ControllerSystem.start(file, clock, beginning, former, aborted)
+                    .whenComplete((controller, failure) -> {
                         if (failure == null) {
                             system.complete(controller);
                         } else {

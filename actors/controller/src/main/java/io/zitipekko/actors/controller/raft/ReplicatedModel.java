@@ -177,9 +177,19 @@ public final class ReplicatedModel implements Model, AutoCloseable {
      */
     public static CompletionStage<ReplicatedModel> start(
             ActorSystem<?> system, RaftSettings settings, RemovedMembers former, RemovalQuestion question) {
+        return start(system, settings, former, question, new CompletableFuture<>());
+    }
+
+    /** @param aborted ends the wait for a majority. The start then fails with this reason */
+    public static CompletionStage<ReplicatedModel> start(
+            ActorSystem<?> system,
+            RaftSettings settings,
+            RemovedMembers former,
+            RemovalQuestion question,
+            CompletionStage<RuntimeException> aborted) {
         Executor executor = system.dispatchers().lookup(DISPATCHER);
         return CompletableFuture.supplyAsync(() -> open(system, settings, former, question, executor), executor)
-                .thenCompose(ReplicatedModel::ready);
+                .thenCompose(model -> model.ready(aborted));
     }
 
     private static ReplicatedModel open(
@@ -294,9 +304,10 @@ public final class ReplicatedModel implements Model, AutoCloseable {
         }
     }
 
-    private CompletionStage<ReplicatedModel> ready() {
+    private CompletionStage<ReplicatedModel> ready(CompletionStage<RuntimeException> aborted) {
         CompletableFuture<ReplicatedModel> ready = new CompletableFuture<>();
         link.failure().thenAccept(ready::completeExceptionally);
+        aborted.thenAccept(ready::completeExceptionally);
         pollReady(ready);
         return ready.whenCompleteAsync(
                 (model, fault) -> {
