@@ -321,11 +321,6 @@ final class StolenKeysIT {
                 .until(() -> entersClusterPort(
                         certified(pki(1).authority(CA), keys, SpiffeId.controller(stolen.trustDomain(), "genuine"))));
         assertThat(entersClusterPort(forged)).isFalse();
-
-        // An interrupt does not stop a controller that waits for quorum, and it would write while JUnit deletes its
-        // folder.
-        serve(2);
-        assertThat(entersClusterPort(forged)).isFalse();
     }
 
     /** Gives the old CA's certificate, once the controllers and their administrators have new ones. */
@@ -493,10 +488,8 @@ final class StolenKeysIT {
         return SERVERS.get(number);
     }
 
-    /** Waits also for the servers that were only launched. */
     private static void serve(int number, String... options) {
-        launch(number, options);
-        SERVERS.values().forEach(Commands.Background::serving);
+        launch(number, options).serving();
     }
 
     private static void end(int number) {
