@@ -525,7 +525,8 @@ public final class ManagementClient {
         return new ManagementException(
                 method + " " + path.replaceFirst("^" + MANAGEMENT, "").replaceFirst("\\?.*", "") + " was refused: "
                         + error.path("code").asText("status " + status) + ": "
-                        + error.path("message").asText() + why + hint);
+                        + error.path("message").asText() + why + hint,
+                status);
     }
 
     private static ManagementException unreachable(String url, IOException e) {

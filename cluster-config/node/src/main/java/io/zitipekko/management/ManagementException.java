@@ -7,11 +7,25 @@ package io.zitipekko.management;
 public final class ManagementException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final int status;
+
     public ManagementException(String message) {
+        this(message, 0);
+    }
+
+    /** The controller responded with an error. */
+    public ManagementException(String message, int status) {
         super(message);
+        this.status = status;
     }
 
     public ManagementException(String message, Throwable cause) {
         super(message, cause);
+        this.status = 0;
+    }
+
+    /** The HTTP status of the controller's response; 0 if there was none. */
+    public int status() {
+        return status;
     }
 }

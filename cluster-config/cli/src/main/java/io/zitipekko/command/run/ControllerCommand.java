@@ -73,7 +73,9 @@ public final class ControllerCommand {
         }
 
         private void ready(ControllerConfig config, ControllerNode node) {
-            strict.apply(node);
+            if (!new SetupSteps(node.ended()).run("set the strict mode", () -> strict.apply(node))) {
+                return;
+            }
             if (!node.hasAdministrator()) {
                 node.awaitAdministrator();
                 LOG.warn(

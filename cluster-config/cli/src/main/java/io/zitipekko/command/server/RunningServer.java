@@ -7,6 +7,7 @@ import io.zitipekko.command.run.ControllerRun;
 import io.zitipekko.command.run.Foreground;
 import io.zitipekko.command.run.RouterRun;
 import io.zitipekko.command.run.ServiceManager;
+import io.zitipekko.command.run.SetupSteps;
 import io.zitipekko.command.run.StrictOption;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.config.EndpointsFile;
@@ -47,7 +48,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The controller and the router of a {@link ServerHome}. Each runs on its own thread, as {@code controller run} and
  * {@code router run} would, and the first to end ends the server. Each step of the setup first looks whether it is done, so a
- * start finishes what an interrupted one has left.
+ * retry or the next start finishes what an earlier attempt has left.
  */
 final class RunningServer {
     static final String ADMINISTRATOR = "admin";
@@ -90,12 +91,12 @@ final class RunningServer {
     }
 
     /** Blocks until a node ends or this thread is interrupted. Returns the exit code. */
-    int run() throws IOException {
+    int run() {
         List<SharedPort> shared = new ArrayList<>();
         try {
             sharedAddresses.forEach(address -> shared.add(SharedPort.open(address, limits)));
             if (start()) {
-                keepAdministrator();
+                renewAdministrator();
             }
             return exit.get();
         } catch (InterruptedException e) {
@@ -103,14 +104,15 @@ final class RunningServer {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new CommandFailure(Explanation.of(e), e);
         } finally {
-            Foreground.hasStopped(routerStart.handle((started, failure) -> router.stop()).thenCompose(stop -> stop));
+            Foreground.hasStopped(
+                    routerStart.handle((started, failure) -> router.stop()).thenCompose(stop -> stop));
             Foreground.hasStopped(controller.stop());
             shared.forEach(SharedPort::close);
         }
     }
 
     /** Returns false if a node has ended meanwhile. */
-    private boolean start() throws IOException, InterruptedException, ExecutionException {
+    private boolean start() throws InterruptedException, ExecutionException {
         boolean first = !Files.exists(home.administratorFile());
         CompletableFuture<Void> ready = new CompletableFuture<>();
         inThread(
@@ -122,21 +124,22 @@ final class RunningServer {
         if (!hasStarted(ready)) {
             return false;
         }
-        Controller started = Objects.requireNonNull(running);
-        strict.apply(started.node());
-        if (!started.node().hasAdministrator()) {
-            String password =
-                    SavedText.read(home.passwordFile(), MAX_PASSWORD_BYTES).strip();
-            Foreground.await(started.node().createAdministrator(ADMINISTRATOR, password));
+        SetupSteps steps = new SetupSteps(exit);
+        if (!steps.run("set the strict mode", () -> strict.apply(latest().node()))
+                || !steps.run("create the administrator", this::createAdministrator)
+                || !steps.run("create the local administrator", () -> keepAdministrator(latest()))) {
+            return false;
         }
+        Controller started = latest();
         LocalAdministrator local = new LocalAdministrator(started.config(), home.administratorFile());
-        Foreground.await(local.keep(started.node().context()));
         SavedLogin login = SavedLogin.lasting(local.url(), local.file(), local.caPem());
         boolean loggedIn = save(login, first);
         List<TransportAddress> routerAddresses = List.of();
         // An operator who wants only the controller deletes this file.
         if (Files.exists(home.routerFile())) {
-            prepareRouter(started.config(), login);
+            if (!prepareRouter(steps, ServerHome.routerName(started.config()), login)) {
+                return false;
+            }
             CompletableFuture<Router> listening = new CompletableFuture<>();
             routerStart = CompletableFuture.anyOf(listening, exit);
             inThread("router", () -> {
@@ -154,6 +157,28 @@ final class RunningServer {
         ServiceManager.ready();
         new ServerGuide(home, started.config(), routerAddresses).print(first, loggedIn);
         return true;
+    }
+
+    private Controller latest() {
+        return Objects.requireNonNull(running);
+    }
+
+    private void createAdministrator() {
+        ControllerNode node = latest().node();
+        if (!node.hasAdministrator()) {
+            try {
+                String password =
+                        SavedText.read(home.passwordFile(), MAX_PASSWORD_BYTES).strip();
+                Foreground.await(node.createAdministrator(ADMINISTRATOR, password));
+            } catch (IOException e) {
+                throw new CommandFailure(Explanation.of(e), e);
+            }
+        }
+    }
+
+    private void keepAdministrator(Controller at) {
+        Foreground.await(new LocalAdministrator(at.config(), home.administratorFile())
+                .keep(at.node().context()));
     }
 
     private void inThread(String name, Runnable node) {
@@ -178,27 +203,36 @@ final class RunningServer {
         }
     }
 
-    private void prepareRouter(ControllerConfig controllerConfig, SavedLogin login) {
+    /** Returns false if a node has ended meanwhile. */
+    private boolean prepareRouter(SetupSteps steps, String name, SavedLogin login) {
         RouterConfig config = RouterConfigReader.readForEnrollment(home.routerFile());
-        if (!RouterEnrollment.isEnrolled(config)) {
-            ManagementClient client = login.client();
-            String name = ServerHome.routerName(controllerConfig);
-            // A router that enrolls again keeps the roles that the operator gave it.
-            List<String> roles =
-                    client.find("edge-routers", "name:" + name).isPresent() ? List.of() : List.of("public");
-            List<String> hosts = Stream.concat(config.csr().dnsNames().stream(), config.csr().ipAddresses().stream())
-                    .toList();
-            String token = new Invitations(client, LOG::info)
-                    .router(name, hosts, new Invitation(roles, Duration.ofHours(1), true, Optional.empty()));
-            RouterEnrollment.enrollOwnEnd(config, token, Optional.of(login.url()), Optional.empty());
-            // Its former certificate cannot confirm, but it ran here.
-            client.deleteIfPresent("unconfirmed-routers", client.resolve("edge-routers", "name:" + name));
+        if (!RouterEnrollment.isEnrolled(config)
+                && !(steps.run("enroll the router", () -> enrollRouter(config, name, login))
+                        && steps.run("confirm the router", () -> confirmRouter(name, login.client())))) {
+            return false;
         }
         // In a cluster the router may have replaced localhost by the public address, which this machine may not reach.
         EndpointsFile endpoints = new EndpointsFile(config.endpointsFile());
         if (!endpoints.read().containsAll(config.endpoints())) {
             endpoints.write(config.endpoints());
         }
+        return true;
+    }
+
+    private static void enrollRouter(RouterConfig config, String name, SavedLogin login) {
+        ManagementClient client = login.client();
+        // A router that enrolls again keeps the roles that the operator gave it.
+        List<String> roles = client.find("edge-routers", "name:" + name).isPresent() ? List.of() : List.of("public");
+        List<String> hosts = Stream.concat(config.csr().dnsNames().stream(), config.csr().ipAddresses().stream())
+                .toList();
+        String token = new Invitations(client, LOG::info)
+                .router(name, hosts, new Invitation(roles, Duration.ofHours(1), true, Optional.empty()));
+        RouterEnrollment.enrollOwnEnd(config, token, Optional.of(login.url()), Optional.empty());
+    }
+
+    /** Its former certificate cannot confirm, but it ran here. */
+    private static void confirmRouter(String name, ManagementClient client) {
+        client.deleteIfPresent("unconfirmed-routers", client.resolve("edge-routers", "name:" + name));
     }
 
     /** Returns the addresses that the router advertises. */
@@ -232,15 +266,14 @@ final class RunningServer {
     }
 
     /** Renews the local administrator's certificate in time, until a node ends. */
-    private void keepAdministrator() throws InterruptedException, ExecutionException {
-        CertificateAuthority signer =
-                Objects.requireNonNull(running).config().settings().trust().signer();
+    private void renewAdministrator() throws InterruptedException, ExecutionException {
+        CertificateAuthority signer = latest().config().settings().trust().signer();
         long kept = System.nanoTime();
         while (!exit.isDone()) {
             try {
                 exit.get(2, TimeUnit.SECONDS);
             } catch (TimeoutException stillRunning) {
-                Controller now = Objects.requireNonNull(running);
+                Controller now = latest();
                 CertificateAuthority present = now.config().settings().trust().signer();
                 // Daily, and after a rotation of the CA.
                 if (present.equals(signer) && System.nanoTime() - kept < TimeUnit.DAYS.toNanos(1)) {
@@ -249,8 +282,7 @@ final class RunningServer {
                 signer = present;
                 kept = System.nanoTime();
                 try {
-                    Foreground.await(new LocalAdministrator(now.config(), home.administratorFile())
-                            .keep(now.node().context()));
+                    keepAdministrator(now);
                 } catch (RuntimeException e) {
                     LOG.warn("cannot renew {}, retrying tomorrow: {}", home.administratorFile(), Explanation.of(e));
                 }

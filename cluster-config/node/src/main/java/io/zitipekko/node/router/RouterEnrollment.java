@@ -11,6 +11,7 @@ import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.router.RouterSettings;
 import io.zitipekko.config.EndpointsFile;
 import io.zitipekko.config.RouterConfig;
+import io.zitipekko.management.ManagementException;
 import io.zitipekko.node.NodeException;
 import io.zitipekko.node.PinnedHttp;
 import io.zitipekko.pki.FileOwner;
@@ -111,7 +112,7 @@ public final class RouterEnrollment {
                 url.isPresent() ? verified(jwt, roots, url.get(), file) : controller(jwt, roots, issuer, file);
         HttpAnswer authorities = http.send("GET", "/edge/client/v1/.well-known/est/cacerts", "", "");
         if (authorities.status() != 200) {
-            throw new NodeException(issuer + " did not send its CA bundle (status " + authorities.status() + ")");
+            throw refused(issuer + " did not send its CA bundle (status " + authorities.status() + ")", authorities);
         }
         Path certFile = path(file.identity().cert(), "identity.cert");
         Path serverCertFile = path(file.identity().serverCert(), "identity.server_cert");
@@ -262,18 +263,24 @@ public final class RouterEnrollment {
             JsonNode json = JSON.readTree(answer.body());
             if (answer.status() != 200) {
                 JsonNode error = json.path("error");
-                throw new NodeException("the controller refused the enrollment: "
-                        + error.path("code").asText("status " + answer.status()) + ": "
-                        + error.path("message").asText()
-                        + (error.path("code").asText().equals("INVALID_ENROLLMENT_TOKEN")
-                                ? " (the token was already used or revoked: request a new one)"
-                                : ""));
+                throw refused(
+                        "the controller refused the enrollment: "
+                                + error.path("code").asText("status " + answer.status()) + ": "
+                                + error.path("message").asText()
+                                + (error.path("code").asText().equals("INVALID_ENROLLMENT_TOKEN")
+                                        ? " (the token was already used or revoked: request a new one)"
+                                        : ""),
+                        answer);
             }
             return json.path("data");
         } catch (JsonProcessingException e) {
             throw new NodeException(
                     "the controller's enrollment response is not JSON (status " + answer.status() + ")", e);
         }
+    }
+
+    private static NodeException refused(String message, HttpAnswer answer) {
+        return new NodeException(message, new ManagementException(message, answer.status()));
     }
 
     /** The name for what a token for many machines creates. Empty if this machine does not know its own name. */
