@@ -12,10 +12,11 @@ import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.id.ServicePolicyId;
 import io.zitipekko.actors.model.type.ApiSessions;
 import io.zitipekko.actors.model.type.Identities;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The writer's limits and speed, with as many entities as it takes to see them. */
 class LargeModelIT {
@@ -25,9 +26,14 @@ class LargeModelIT {
         model.propose(proposal(changes)).toCompletableFuture().join();
     }
 
+    /** The model decides on the caller's thread. Unlike wall time, its CPU time does not grow on a busy machine. */
+    private static Duration cpuTime() {
+        return Duration.ofNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+    }
+
     @Test
-    @Timeout(30)
     void deletesAtOnceWhomLargePoliciesName() {
+        Duration start = cpuTime();
         List<String> everybody =
                 IntStream.range(0, 10_000).mapToObj(i -> "@i" + i).toList();
         commit(IntStream.range(0, 10_000).mapToObj(i -> put(identity("i" + i))).toArray(Change[]::new));
@@ -39,6 +45,7 @@ class LargeModelIT {
             commit(delete(Identities.TYPE, "i" + i));
         }
 
+        assertThat(cpuTime().minus(start)).isPositive().isLessThan(Duration.ofSeconds(20));
         assertThat(model.view().policies().selectedIdentities(new ServicePolicyId("p5")))
                 .hasSize(9_990);
     }
