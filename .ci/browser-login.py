@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Logs in at Keycloak with Chromium: browser-login.py URL. It can serve as $BROWSER.
+"""Logs in at Keycloak or oidc-provider with Chromium: browser-login.py URL. It can serve as $BROWSER.
 
 LOGIN_USER names the user (default: alice). The login is over when the page shows LOGIN_UNTIL (default: the CLI's last page).
 """
@@ -15,20 +15,22 @@ import urllib.error
 import urllib.request
 from typing import Any
 
-# One step on whichever page is there: the dashboard's button, Keycloak's form, or its question about a device code.
+# One step on whichever page is there: the dashboard's button, the provider's form, or its question about consent or a device code.
 STEP = """
 const [user, until] = arguments;
 if (document.readyState !== 'complete') return '';
 const text = document.body.innerText;
-const next = document.querySelector('#kc-login') ?? [...document.querySelectorAll('button')].find((b) => b.innerText.startsWith('Log in with'));
+const submit = document.querySelector('#kc-login, .login-submit');
+const next = submit ?? [...document.querySelectorAll('button')].find((b) => b.innerText.startsWith('Log in with'));
 if (next && !text.includes(until) && !window.clicked) {
-  if (document.querySelector('#kc-form-login')) {
-    document.querySelector('#username').value = user;
-    document.querySelector('#password').value = `${user}-secret`;
+  const name = document.querySelector('#kc-form-login #username, input[name=login]');
+  if (name) {
+    name.value = user;
+    document.querySelector('input[name=password]').value = `${user}-secret`;
   }
   // The dashboard offers its button again while it completes a login.
   window.clicked = true;
-  if (next.id === 'kc-login' || !sessionStorage.clicked) next.click();
+  if (submit || !sessionStorage.clicked) next.click();
   sessionStorage.clicked = true;
 }
 return text;
