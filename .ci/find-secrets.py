@@ -24,7 +24,7 @@ SHORTEST = 8
 
 
 def issued(pattern):
-    for name in glob.glob(pattern):
+    for name in glob.glob(pattern, recursive=True):
         for line in pathlib.Path(name).read_bytes().splitlines():
             if len(line) >= SHORTEST:
                 yield line

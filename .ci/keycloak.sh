@@ -2,11 +2,11 @@
 # Keycloak with the realm of keycloak-realm.json, whose users have the password NAME-secret. Include it after steps.sh.
 
 # Sets KEYCLOAK_HOME, unless it is set. Needs the package registry, so call it outside a network namespace.
-fetch_keycloak() {
+fetch_keycloak() { # FOLDER
   local version=26.4.7
   [ -z "${KEYCLOAK_HOME:-}" ] || return 0
-  mvn -B -ntp -q -N dependency:unpack "-Dartifact=org.keycloak:keycloak-quarkus-dist:$version:zip" -DoutputDirectory="${work:?}/keycloak"
-  export KEYCLOAK_HOME=$work/keycloak/keycloak-$version
+  export KEYCLOAK_HOME=$1/keycloak-$version
+  [ -d "$KEYCLOAK_HOME" ] || mvn -B -ntp -q -N dependency:unpack "-Dartifact=org.keycloak:keycloak-quarkus-dist:$version:zip" -DoutputDirectory="$1"
 }
 
 # The issuer is then https://HOST:PORT/realms/company. The administrator is admin, with the password admin-secret.

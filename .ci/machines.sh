@@ -2,29 +2,14 @@
 # Machines on which the README's commands run from an unpacked package, whose folder is in 'package'. Include it after steps.sh, as root
 # in a PID namespace: its end ends all processes, and with them the machines, which are network and mount namespaces.
 cd /
-finish() {
-  code=$?
-  [ "$code" = 0 ] || tail -n 15 "${work:?}"/*.log
-  rm -rf "$work"
-  exit "$code"
-}
-chmod 755 "$work"
+chmod 755 "${work:?}"
 mkdir "$work/bin"
 ln -s "${package:?}/bin/ziti-pekko" "$work/bin"
 export PATH=$work/bin:$PATH
 postgres=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
 
-await() { # WHAT COMMAND...
-  local end=$((SECONDS + 120))
-  until "${@:2}" >/dev/null 2>&1; do
-    [ $SECONDS -lt $end ] || { echo "timeout: $1"; exit 1; }
-    sleep 0.2
-  done
-}
-
 declare -A machines=()
 on() { # MACHINE SCRIPT
-  { grep -oE 'ziti-pekko [a-z]+' <<<"$2" || true; } >>"$work/ran"
   nsenter --target "${machines[$1]}" --net --mount env -C "$work/$1" HOME="$work/$1" TMPDIR="$work/$1/tmp" bash -ec "$2"
 }
 machine() { # NAME HOSTS
@@ -59,11 +44,9 @@ start_postgres() { # MACHINE
       exec $postgres/postgres -D /var/lib/db -k /var/lib/db -h 127.0.0.1'" >"$work/postgres.log" 2>&1 &
 }
 
-says() { # LOG PROCESS: whether a command that keeps running is ready; fails the script if it has ended
-  grep -qE '^(The server is running|Connected as)' "$1" || { kill -0 "$2" || exit 1; return 1; }
-}
 tokens=()
-# As a user types it. TOKEN stands for the oldest unused invitation.
+# As a user types it. TOKEN stands for the oldest unused invitation, and REQUEST for the request that the last command made.
+# .ci/readme-commands reads the prompts that this function and 'expect' print.
 enter() { # MACHINE COMMAND
   local command=$2
   printf '\n%s$ %s\n' "$1" "$command"
@@ -72,10 +55,10 @@ enter() { # MACHINE COMMAND
       if [[ $command == *TOKEN* ]]; then
         command=${command/TOKEN/${tokens[0]}} tokens=("${tokens[@]:1}")
       fi
-      on "$1" "exec $command" </dev/null >"$work/$1.log" 2>&1 &
-      await "$1 is ready" says "$work/$1.log" $!
+      patience=120 serve "$1" '^(The server is running|Connected as)' on "$1" "exec $command"
       cat "$work/$1.log" ;;
     *)
+      [[ $command != *REQUEST* ]] || command=${command/REQUEST/$(sed -n 's/.* approve //p' "$work/out")}
       on "$1" "$command" </dev/null | tee "$work/out"
       mapfile -t -O "${#tokens[@]}" tokens < <(sed -n 's/^.*ziti-pekko up \(eyJ[^ ]*\)$/\1/p' "$work/out") ;;
   esac
@@ -86,9 +69,9 @@ expect() { # MACHINE SCRIPT PATTERN
   grep -qE "$3" "$work/out"
 }
 
-# Sets 'commands' to the lines of one of the README's three examples, as MACHINE COMMAND.
+# Sets 'commands' to the lines of one of the README's examples, as MACHINE COMMAND.
 read_example() { # NUMBER LINES
   mapfile -t commands < <(awk -v wanted="$1" '/^(server|db1|laptop|lead)\$ / { if (!inside) n++; inside = 1; sub(/\$ +/, " "); sub(/ +# .*/, "")
-    if (n == wanted || n > 3) print; next } { inside = 0 }' "$package/README.md")
+    if (n == wanted) print; next } { inside = 0 }' "$package/README.md")
   [ ${#commands[@]} = "$2" ] || { echo "example $1 of the README has ${#commands[@]} commands (expected: $2)"; exit 1; }
 }

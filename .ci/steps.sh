@@ -1,31 +1,99 @@
 # shellcheck shell=bash
-# What .ci/run and .ci/nightly share. They include this file from the project's root.
+# What the scripts share. They include this file from the project's root, and each gets its own folder 'work'.
 root=$PWD
 work=$(mktemp -d "${TMPDIR:-/tmp}/ziti-pekko-ci.XXXXXX")
 # The independent SDK and router are no part of this repository.
 peers=${ZITI_PEKKO_PEERS:-$root/../shared}
 program=${ZITI_PEKKO_PROGRAM:-$root/ziti-pekko}
-declare -A networks=() probes=()
+declare -A pid=() probes=()
+networks=()
 
 say() { printf '\n=== %s (%s, minute %d)\n' "$1" "$(date +%T)" $((SECONDS / 60)); }
 
-finish() {
-  local code=$? name running
-  mapfile -t running < <(jobs -pr)
-  [ ${#running[@]} -eq 0 ] || kill "${running[@]}" 2>/dev/null || true
-  if [ "$code" = 0 ]; then
-    wait
-    rm -rf "$work"
-  else
-    for name in "${!networks[@]}"; do
-      say "the last lines of network $name"
-      tail -n 60 "$work/$name.log"
-    done
-    say "FAILED; the logs are in $work"
-  fi
-  exit "$code"
+fail() { say "$1"; exit 1; }
+
+# Says that this machine cannot run a check. .ci/run and .ci/nightly repeat at their end what is in the file CI_WITHOUT.
+without() { # WHAT: WHY
+  say "WITHOUT $1"
+  [ -z "${CI_WITHOUT:-}" ] || printf '%s\n' "$1" >>"$CI_WITHOUT"
 }
-trap finish EXIT
+
+descendants() { # PROCESS
+  local child
+  for child in $(pgrep -P "$1"); do
+    echo "$child"
+    descendants "$child"
+  done
+}
+
+have_exited() { ! ps -o stat= -p "$*" | grep -qv Z; } # PROCESS...
+
+end_processes() { # PROCESS...
+  [ $# -gt 0 ] || return 0
+  kill "$@" 2>/dev/null || true
+  for _ in $(seq 150); do
+    ! have_exited "$@" || return 0
+    sleep 0.2
+  done
+  kill -9 "$@" 2>/dev/null || true
+}
+
+# Ends all that the script has started. It calls no 'exit', which would turn the death by a signal into a success.
+finish() { # STATUS LAST-COMMAND
+  local shell=$BASHPID
+  set +e
+  [ "$1" = 0 ] || find "$work" -maxdepth 1 -type f -size +0 \( -name '*.log' -o -name 'log.*' \) -exec tail -v -n 30 {} +
+  # shellcheck disable=SC2046 # One word for each process.
+  end_processes $(descendants "$shell")
+  if [ "$1" = 0 ]; then rm -rf "$work"; else say "${0##*/} FAILED at: $2; the logs are in $work"; fi
+}
+trap 'finish $? "$BASH_COMMAND"' EXIT
+
+# Repeats a command until it succeeds, for 'patience' seconds. Fails at once if a process in 'pid' exits. The last output is in await.out.
+await() { # WHAT COMMAND...
+  local each limit=${patience:-120} began=$SECONDS
+  until "${@:2}" >"$work/await.out" 2>&1; do
+    for each in "${!pid[@]}"; do kill -0 "${pid[$each]}" 2>/dev/null || fail "$each has exited, while waiting for: $1"; done
+    [ $((SECONDS - began)) -lt "$limit" ] || fail "not within $limit s: $1: $(tail -n 3 "$work/await.out")"
+    sleep 0.2
+  done
+}
+
+# Starts a process that must run until 'stop'.
+start() { # NAME COMMAND...
+  # Or a reader could still find the lines of an earlier process.
+  : >"$work/$1.log"
+  "${@:2}" >"$work/$1.log" 2>&1 </dev/null &
+  pid[$1]=$!
+}
+
+stop() { # NAME
+  kill "${pid[$1]}" || fail "$1 had exited"
+  wait "${pid[$1]}" || true
+  unset "pid[$1]"
+}
+
+# Starts a process, and waits until it is ready. Afterwards it may exit.
+serve() { # NAME READY-PATTERN COMMAND...
+  start "$1" "${@:3}"
+  patience=${patience:-600} await "$1 is ready" grep -E "$2" "$work/$1.log"
+  unset "pid[$1]"
+}
+
+# Runs a command beside the next ones. 'collect' waits for it, prints its output, and fails if it has failed.
+declare -A background=()
+beside() { # NAME COMMAND...
+  "${@:2}" >"$work/$1.log" 2>&1 </dev/null &
+  background[$1]=$!
+}
+
+collect() { # NAME
+  local status=0
+  wait "${background[$1]}" || status=$?
+  cat "$work/$1.log"
+  rm "$work/$1.log"
+  [ $status = 0 ] || fail "$1 has failed"
+}
 
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi; }
 
@@ -39,7 +107,7 @@ install_tools() {
   local missing=() tool
   [ -n "$(jdks)" ] || missing+=(openjdk-17-jdk-headless)
   python3 -c 'import venv, ensurepip' 2>/dev/null || missing+=(python3-venv)
-  for tool in mvn:maven git:git curl:curl jq:jq npm:npm age:age; do command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}"); done
+  for tool in mvn:maven git:git curl:curl jq:jq npm:npm age:age pgrep:procps openssl:openssl pebble:pebble; do command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}"); done
   # For the tests in network namespaces.
   for tool in nft:nftables ip:iproute2 ssh:openssh-client sshd:openssh-server dig:bind9-dnsutils psql:postgresql-client iperf3:iperf3 \
     dnsmasq:dnsmasq-base conntrack:conntrack; do
@@ -54,7 +122,10 @@ install_tools() {
   [ -x /usr/bin/time ] || missing+=(time)
   command -v chromedriver >/dev/null || missing+=(chromium chromium-driver)
   [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"
-  # The same JDK on each machine, whatever its default is.
+}
+
+# The same JDK on each machine, whatever its default is.
+use_oldest_jdk() {
   JAVA_HOME=$(jdks | head -n 1)
   export JAVA_HOME PATH=$JAVA_HOME/bin:$PATH
 }
@@ -83,6 +154,22 @@ copy_sources() { # FOLDER
   git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$1"
 }
 
+# Builds the last release before this commit. On a release's own commit, that is the previous one.
+build_last_release() { # FOLDER
+  local commit
+  # By its subject, because a clone may lack the tags.
+  commit=$(git log --format='%h %s' 'HEAD^@' | awk '/^[0-9a-f]+ release: make [0-9]/ && !found++ { print $1 }')
+  [ -n "$commit" ] || fail "the history has no commit 'release: make VERSION': in a shallow clone, run 'git fetch --unshallow'"
+  mkdir "$1"
+  git archive "$commit" | tar -x -C "$1"
+  ZITI_PEKKO_NO_BUILD='' "$1/ziti-pekko" --version
+}
+
+install_provider() { # FOLDER NPM-OPTION...
+  cp -R "$root/.ci/provider" "$1"
+  (cd "$1" && npm ci --loglevel=error --ignore-scripts --no-audit --no-fund "${@:2}")
+}
+
 # Sets 'package' to the unpacked archive. Any user can run it there, and its path has a space.
 unpack() { # FOLDER-OF-PACKAGES
   chmod o+x "$work"
@@ -94,18 +181,6 @@ unpack() { # FOLDER-OF-PACKAGES
 
 quickstart() { # LOG
   ./ziti-pekko quickstart --once --port-base 0 2>&1 | tee "$1" && grep -q 'SHA-256 equal' "$1"
-}
-
-serve() { # NAME READY-PATTERN COMMAND...
-  "${@:3}" >"$work/$1.log" 2>&1 </dev/null &
-  for _ in $(seq 1 2000); do
-    ! grep -q "$2" "$work/$1.log" || return 0
-    kill -0 $! 2>/dev/null || break
-    sleep 0.3
-  done
-  tail -n 40 "$work/$1.log"
-  say "$1 did not start"
-  return 1
 }
 
 self_signed() { # NAME HOST: writes NAME.pem and NAME.key
@@ -121,15 +196,9 @@ pebble_config() { # LIFETIME-IN-SECONDS
 
 start_network() { # NAME PORT-BASE
   ZITI_PEKKO_LOG=TRACE "$program" quickstart --home "$work/$1" --port-base "$2" -p ci-admin >"$work/$1.out" 2>"$work/$1.log" &
-  networks[$1]=$!
-  for _ in $(seq 1 240); do
-    grep -q '^ready in' "$work/$1.out" && return 0
-    kill -0 "${networks[$1]}" 2>/dev/null || break
-    sleep 1
-  done
-  cat "$work/$1.out"
-  say "network $1 did not start"
-  return 1
+  pid[$1]=$!
+  networks+=("$1")
+  patience=240 await "network $1 is ready" grep '^ready in' "$work/$1.out"
 }
 
 # Starts an independent peer in the background. Each has its own network, because the router's probe counts changes of the model.
@@ -142,7 +211,7 @@ start_probe() { # probe|rprobe OPTION...
     login=(--api "https://localhost:$port" --user admin --password ci-admin)
   fi
   start_network "$name" "$port"
-  [ -d "$folder" ] || { say "WITHOUT the independent peer: $folder is not there"; return 0; }
+  [ -d "$folder" ] || { without "the independent peer: $folder is not there"; return 0; }
   python3 -m venv "$work/$name.python"
   "$work/$name.python/bin/pip" -q --disable-pip-version-check install -r "$folder/requirements.txt"
   (cd "$from" && exec timeout 1500 "$work/$name.python/bin/python" -m "$name" all "$@" "${login[@]}") >"$work/$name.jsonl" 2>"$work/$name.err" &
@@ -157,11 +226,8 @@ judge_probes() {
     wait "${probes[$name]}" || true
     python3 .ci/judge-probe.py "$name" "$work/$name.jsonl" .ci/left-out-checks.txt || { tail -n 20 "$work/$name.err"; return 1; }
   done
-  for name in "${!networks[@]}"; do
-    kill "${networks[$name]}" || { say "network $name had exited"; return 1; }
-    wait "${networks[$name]}" || true
+  for name in "${networks[@]}"; do
+    stop "$name"
     python3 .ci/find-secrets.py --store "$work/$name/controller" --keys "$work/$name" --secret ci-admin "$work/$name.log"
   done
-  networks=()
-  probes=()
 }

@@ -25,18 +25,9 @@ if [ "${1:-}" != inside ]; then
 fi
 
 page=$2 end=$3
-work=$(mktemp -d "${TMPDIR:-/tmp}/ziti-pekko-tutorial.XXXXXX")
-started=()
-finish() {
-  code=$?
-  [ ${#started[@]} -eq 0 ] || kill "${started[@]}" 2>/dev/null || true
-  wait
-  [ "$code" = 0 ] || tail -n 5 "$work"/log.*
-  rm -rf "$work"
-  exit "$code"
-}
-trap finish EXIT
-fail() { echo "$1"; exit 1; }
+cd "$root"
+. .ci/steps.sh
+patience=120
 unset {http,https,all,no}_proxy {HTTPS,ALL,NO}_PROXY
 export PATH=${program%/*}:$PATH ZITI_CONFIG_DIR=$work/login PYTHONUNBUFFERED=1 ZITI_PEKKO_NO_BUILD=1 ZITI_PEKKO_JAVA_OPTS=-XX:TieredStopAtLevel=1
 cd "$work"
@@ -48,14 +39,11 @@ commands() {
 }
 
 # Each command that keeps running says when it is ready. 'server' logs the lines of its nodes before that.
-await_ready() { # COMMAND LOG
-  local ready='is ready|listens at|is listening|is hosted|is offered|Connected as|Serving HTTP' deadline=$((SECONDS + 120))
-  [[ $1 != 'ziti-pekko server '* ]] || ready='The server is running'
-  until grep -qsE "$ready" "$2"; do
-    kill -0 "${started[-1]}" 2>/dev/null || fail "this command has exited"
-    [ $SECONDS -lt $deadline ] || fail "this command was not ready in time"
-    sleep 0.1
-  done
+ready_pattern() { # COMMAND
+  case $1 in
+    'ziti-pekko server '*) echo 'The server is running' ;;
+    *) echo 'is ready|listens at|is listening|is hosted|is offered|Connected as|Serving HTTP' ;;
+  esac
 }
 
 count=0 output=
@@ -65,9 +53,7 @@ while IFS= read -r line; do
   case $line in
     *'# keeps running')
       # exec: a signal reaches the command itself, not a shell that waits for it.
-      eval "exec $line" </dev/null >"log.$count" 2>&1 &
-      started+=("$!")
-      await_ready "$line" "log.$count" ;;
+      serve "command$count" "$(ready_pattern "$line")" eval "exec $line" ;;
     *'# fails')
       ! output=$(eval "$line" </dev/null) || fail "this command should have failed"
       printf '%s\n' "$output"

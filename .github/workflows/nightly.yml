@@ -27,3 +27,4 @@ jobs:
           FAULTS: 200
           FUZZ_DURATION: 2m
       - run: .ci/nightly jdks
+        if: ${{ !cancelled() }}
