@@ -10,7 +10,7 @@ import java.util.Optional;
  * What a token shall give.
  *
  * @param roles role attributes; empty leaves those of an existing identity or router
- * @param reEnroll whether the certificate of an enrolled identity or router may be revoked
+ * @param reEnroll whether the identity or router must exist, and its certificate may be revoked
  * @param ephemeral the time away after which an identity is deleted; empty keeps it
  */
 record Invitation(List<String> roles, Duration lifetime, boolean reEnroll, Optional<Duration> ephemeral) {

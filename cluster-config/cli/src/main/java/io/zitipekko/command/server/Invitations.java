@@ -48,6 +48,9 @@ record Invitations(ManagementClient client, Consumer<String> note) {
             tags.put(Ephemeral.TAG, GoDuration.text(timeout));
         });
         if (found.isEmpty()) {
+            if (wanted.reEnroll()) {
+                throw unknown("identity", name, "'list identities', or for a person's device 'list people'");
+            }
             fields.put("name", name).put("type", "Default").put("isAdmin", false);
             return token(client.create(IDENTITIES, fields).path("id").asText(), wanted);
         }
@@ -120,6 +123,9 @@ record Invitations(ManagementClient client, Consumer<String> note) {
             if (named(IDENTITIES, name).isPresent()) {
                 throw new CommandFailure("'" + name + "' is an identity: choose another name for the router");
             }
+            if (wanted.reEnroll()) {
+                throw unknown("router", name, "'list edge-routers'");
+            }
             id = client.create(ROUTERS, roles(wanted).put("name", name).put("isTunnelerEnabled", true))
                     .path("id")
                     .asText();
@@ -166,6 +172,12 @@ record Invitations(ManagementClient client, Consumer<String> note) {
         return new CommandFailure(
                 kind + " '" + name + "' is already enrolled: to revoke its certificate and get a new token,"
                         + " add --re-enroll; for another machine, choose another name");
+    }
+
+    /** Whoever re-enrolls wants a certificate revoked. A new entity would look like success, and revoke nothing. */
+    private static CommandFailure unknown(String kind, String name, String lists) {
+        return new CommandFailure("there is no " + kind + " '" + name + "' to re-enroll: find its name with " + lists
+                + "; to invite a new one, leave out --re-enroll");
     }
 
     /** The token of a new enrollment key. */

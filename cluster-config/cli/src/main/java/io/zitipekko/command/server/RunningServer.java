@@ -222,11 +222,12 @@ final class RunningServer {
     private static void enrollRouter(RouterConfig config, String name, SavedLogin login) {
         ManagementClient client = login.client();
         // A router that enrolls again keeps the roles that the operator gave it.
-        List<String> roles = client.find("edge-routers", "name:" + name).isPresent() ? List.of() : List.of("public");
+        boolean exists = client.find("edge-routers", "name:" + name).isPresent();
+        List<String> roles = exists ? List.of() : List.of("public");
         List<String> hosts = Stream.concat(config.csr().dnsNames().stream(), config.csr().ipAddresses().stream())
                 .toList();
         String token = new Invitations(client, LOG::info)
-                .router(name, hosts, new Invitation(roles, Duration.ofHours(1), true, Optional.empty()));
+                .router(name, hosts, new Invitation(roles, Duration.ofHours(1), exists, Optional.empty()));
         RouterEnrollment.enrollOwnEnd(config, token, Optional.of(login.url()), Optional.empty());
     }
 

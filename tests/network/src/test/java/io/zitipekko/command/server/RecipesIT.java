@@ -1,6 +1,7 @@
 package io.zitipekko.command.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.zitipekko.command.local.UpFolder;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -99,16 +101,27 @@ final class RecipesIT {
         return cli.run(words);
     }
 
-    private static String invite(String name) {
-        return run("invite", name).strip().substring("ziti-pekko up ".length());
+    private static String invite(String name, String... options) {
+        String[] words =
+                Stream.concat(Stream.of("invite", name), Stream.of(options)).toArray(String[]::new);
+        return run(words).strip().substring("ziti-pekko up ".length());
     }
 
     private static Path identity(String name) {
         return new UpFolder(folder.resolve(name)).identityFiles().get(0);
     }
 
-    private static ZitiContext connect(String name) throws IOException {
-        run("up", invite(name), "--enroll-only", "--home", folder.resolve(name).toString());
+    private static ZitiContext connect(String name, String... options) throws IOException {
+        run(
+                "up",
+                invite(name, options),
+                "--enroll-only",
+                "--home",
+                folder.resolve(name).toString());
+        return logIn(name);
+    }
+
+    private static ZitiContext logIn(String name) throws IOException {
         return ZitiContext.connect(system, identity(name), ZitiOptions.DEFAULTS)
                 .toCompletableFuture()
                 .join();
@@ -116,9 +129,13 @@ final class RecipesIT {
 
     /** The host binds again in the background. */
     private static void assertDialWorks() {
+        assertDialWorks(client);
+    }
+
+    private static void assertDialWorks(ZitiContext ziti) {
         await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> assertThat(
                         Source.single(ByteString.fromString("x"))
-                                .via(client.outgoingConnection("db"))
+                                .via(ziti.outgoingConnection("db"))
                                 .runWith(Sink.head(), system)
                                 .toCompletableFuture()
                                 .get(20, TimeUnit.SECONDS)
@@ -133,6 +150,45 @@ final class RecipesIT {
                 .contains("--address");
         assertThat(home(9)).doesNotExist();
         assertThat(run("invite", "office", "--router", "--address", "dc1:3023")).contains("--address dc1:3023");
+    }
+
+    @Test
+    @Order(1)
+    void aPersonsStolenLaptopIsRevokedAloneAndItsReplacementHasHerGroups() throws IOException {
+        ZitiContext thief = connect("laptop", "--person", "pia", "--group", "eng");
+        ZitiContext desktop = connect("desktop", "--person", "pia");
+        run("expose", "db", "--allow", "alice,group:eng");
+        assertDialWorks(thief);
+        var stolen = Source.single(ByteString.fromString("x"))
+                .concat(Source.never())
+                .via(thief.outgoingConnection("db"))
+                .runWith(Sink.queue(), system);
+        assertThat(stolen.pull()).succeedsWithin(PATIENCE).isEqualTo(Optional.of(ByteString.fromString("x")));
+
+        String device = run("list", "people").replaceFirst("(?s).*(pia-laptop-\\w+).*", "$1");
+        run("revoke", device);
+        ZitiContext replacement = connect("spare", "--person", "pia");
+
+        assertThat(stolen.pull().handle((data, failure) -> failure != null || data.isEmpty()))
+                .as("the thief's connection has ended")
+                .succeedsWithin(PATIENCE)
+                .isEqualTo(true);
+        assertThatThrownBy(() -> logIn("laptop")).hasMessageContaining("login failed");
+        assertDialWorks(desktop);
+        assertDialWorks(replacement);
+        List.of(thief, desktop, replacement).forEach(ZitiContext::close);
+    }
+
+    @Test
+    @Order(1)
+    void reEnrollingAnUnknownNameIsRefusedAndCreatesNothing() {
+        invite("phone", "--person", "quinn");
+
+        assertThat(cli.refusal("invite", "quinn", "--re-enroll")).contains("no identity 'quinn'", "list people");
+        assertThat(cli.refusal("invite", "quinn", "--router", "--re-enroll")).contains("no router 'quinn'");
+
+        assertThat(run("list", "identities", "--all")).contains("quinn-phone-").doesNotContain("quinn ");
+        assertThat(run("list", "edge-routers", "--all")).doesNotContain("quinn");
     }
 
     /** The first block is the manual's. The second, from OpenZiti's, would replace the certificate that identities trust. */

@@ -84,7 +84,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipes of "Retire a key", on a cluster of three servers with a verified connection that stays open throughout. */
+/** The recipes of docs/guides/stolen-keys.md, on a cluster of three servers with a verified connection that stays open throughout. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class StolenKeysIT {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
@@ -172,7 +172,7 @@ final class StolenKeysIT {
 
         run("revoke", "bob");
         String token = invite("bob", "--re-enroll");
-        run("edge", "update", "identity", "bob", "--disabled=false");
+        run("revoke", "--undo", "bob");
 
         assertThatThrownBy(stolen::answering).isNotInstanceOf(TimeoutException.class);
         assertThatThrownBy(() -> logIn(identity("bob"))).hasMessageContaining("login failed");
