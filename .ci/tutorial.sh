@@ -58,6 +58,12 @@ while IFS= read -r line; do
       ! output=$(eval "$line" </dev/null) || fail "this command should have failed"
       printf '%s\n' "$output"
       [[ $line != *' explain '* ]] || grep -q 'FAILED.*127\.0\.0\.1:8000' <<<"$output" || fail "explain did not find the fault" ;;
+    'ziti-pekko history '*)
+      # A record appears half a second after its connection.
+      deadline=$((SECONDS + 120))
+      until eval "$line" </dev/null | tee history.txt && grep -qE 'connection +ok +alice .* grant .*handover' history.txt; do
+        [ $SECONDS -lt $deadline ] || fail "the history does not name the grant"
+      done ;;
     *)
       output=$(eval "$line" </dev/null)
       [ -z "$output" ] || printf '%s\n' "$output" ;;

@@ -12,8 +12,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,11 +50,15 @@ final class WebhookSectionTest {
     void theExampleOfTheManualWorksAndPrintsNoSecret() throws IOException {
         String page = Files.readString(Path.of("../../docs/guides/webhooks.md"));
 
-        List<EventOutputSettings> outputs = read(page.split("```(yaml)?", -1)[1]);
+        List<EventOutputSettings> outputs = new ArrayList<>();
+        for (MatchResult example :
+                Pattern.compile("(?s)```yaml(.*?)```").matcher(page).results().toList()) {
+            outputs.addAll(read(example.group(1)));
+        }
 
         assertThat(outputs)
                 .map(output -> ((Receiver) output.target()).format())
-                .containsExactly(WebhookFormat.SLACK, WebhookFormat.JSON);
+                .containsExactly(WebhookFormat.JSON, WebhookFormat.SLACK);
         assertThat(outputs.toString()).doesNotContain("slack.com", "hidden");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples in docs/guides/java-sdk.md compile, and each fits on a screen. */
+/** The examples in docs/guides/java-*.md compile, and each fits on a screen. */
 final class ManualTest {
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private static final int MOST_LINES = 20;
@@ -40,7 +41,13 @@ final class ManualTest {
 
     @Test
     void eachExampleCompiles() throws IOException {
-        List<String> examples = EXAMPLE.matcher(Files.readString(Path.of("../../docs/guides/java-sdk.md")))
+        StringBuilder pages = new StringBuilder();
+        try (DirectoryStream<Path> guides = Files.newDirectoryStream(Path.of("../../docs/guides"), "java-*.md")) {
+            for (Path guide : guides) {
+                pages.append(Files.readString(guide));
+            }
+        }
+        List<String> examples = EXAMPLE.matcher(pages)
                 .results()
                 .map(MatchResult::group)
                 .map(block -> block.substring("```java\n".length(), block.length() - 3))
