@@ -60,10 +60,8 @@ while IFS= read -r line; do
       [[ $line != *' explain '* ]] || grep -q 'FAILED.*127\.0\.0\.1:8000' <<<"$output" || fail "explain did not find the fault" ;;
     'ziti-pekko history '*)
       # A record appears half a second after its connection.
-      deadline=$((SECONDS + 120))
-      until eval "$line" </dev/null | tee history.txt && grep -qE 'connection +ok +alice .* grant .*handover' history.txt; do
-        [ $SECONDS -lt $deadline ] || fail "the history does not name the grant"
-      done ;;
+      names_the_grant() { eval "$line" </dev/null | grep -E 'connection +ok +alice .* grant .*handover'; }
+      await "the history names the grant" names_the_grant ;;
     *)
       output=$(eval "$line" </dev/null)
       [ -z "$output" ] || printf '%s\n' "$output" ;;
