@@ -1,10 +1,10 @@
 package io.zitipekko.api.client;
 
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.controller.session.AuthenticatedSession;
 import io.zitipekko.actors.controller.session.SessionServices;
 import io.zitipekko.actors.token.InvalidTokenException;
+import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.api.http.caller.Caller;
 import io.zitipekko.api.http.caller.CallerResolver;
@@ -79,7 +79,7 @@ public final class SessionCallers implements CallerResolver {
     /** Only chooses the words of a refusal, so it verifies nothing. */
     private static boolean isOfAnotherKind(String bearer) {
         try {
-            JWTClaimsSet claims = SignedJWT.parse(bearer).getJWTClaimsSet();
+            JWTClaimsSet claims = SignedTokens.parse(bearer).getJWTClaimsSet();
             return !OidcClaims.Type.ACCESS.wireName().equals(claims.getClaim("z_t"))
                     || claims.getClaim("z_asid") == null;
         } catch (ParseException e) {

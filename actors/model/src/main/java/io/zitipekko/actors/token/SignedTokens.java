@@ -1,6 +1,7 @@
 package io.zitipekko.actors.token;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObject;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
@@ -182,10 +183,17 @@ public final class SignedTokens {
         return token.length() <= LONGEST && verified.get(VerifiedTokens.digest(token)) != null;
     }
 
+    /** Reads a token, and verifies nothing. */
+    public static SignedJWT parse(String token) throws ParseException {
+        // Nimbus throws a NullPointerException for a header that is 'null'.
+        ForeignToken.header(JOSEObject.split(token)[0]);
+        return SignedJWT.parse(token);
+    }
+
     /** The {@code kid} that a token names; nothing is verified. Empty if the token cannot be read. */
     public static Optional<String> keyOf(String token) {
         try {
-            return Optional.ofNullable(SignedJWT.parse(token).getHeader().getKeyID());
+            return Optional.ofNullable(parse(token).getHeader().getKeyID());
         } catch (ParseException | IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -195,7 +203,7 @@ public final class SignedTokens {
     public boolean isBySigningKey(String token) {
         SigningKey key = signing.get();
         try {
-            SignedJWT jwt = SignedJWT.parse(token);
+            SignedJWT jwt = parse(token);
             return key.kid().hex().equals(jwt.getHeader().getKeyID())
                     || key.jwsAlgorithm().equals(jwt.getHeader().getAlgorithm())
                             && verifies(jwt, key.publicKey(), key.jwsAlgorithm());
@@ -212,7 +220,7 @@ public final class SignedTokens {
                 && trusted.key(known.kid()).filter(known.key()::equals).isPresent()) {
             return known.claims();
         }
-        SignedJWT jwt = SignedJWT.parse(token);
+        SignedJWT jwt = parse(token);
         PublicKey key = checkSignature(jwt);
         JWTClaimsSet claims = jwt.getJWTClaimsSet();
         if (claims == null) {

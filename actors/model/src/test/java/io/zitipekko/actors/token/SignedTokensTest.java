@@ -11,6 +11,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.token.InvalidTokenException.Reason;
+import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
@@ -19,7 +20,9 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PublicKey;
 import java.security.spec.ECGenParameterSpec;
+import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +30,9 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Date;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -239,6 +245,89 @@ public class SignedTokensTest {
         assertRefused("ey.ey.ey");
         assertRefused("a".repeat(SignedTokens.LONGEST + 1));
         assertRefused("eyJhbGciOiJub25lIn0.e30.");
+    }
+
+    @Test
+    void aTokenOfTheGreatestLengthIsReadAndALongerOneIsNot() {
+        assertThatThrownBy(() -> tokens.verify("a".repeat(SignedTokens.LONGEST)))
+                .hasMessage("not a valid signed JWT");
+        assertThatThrownBy(() -> tokens.verify("a".repeat(SignedTokens.LONGEST + 1)))
+                .hasMessageContaining("at most");
+    }
+
+    @Test
+    void aTokenWithACriticalParameterIsRefused() throws Exception {
+        SignedJWT token = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.ES256)
+                        .keyID(P256.kid().hex())
+                        .criticalParams(Set.of("x"))
+                        .customParam("x", 1)
+                        .build(),
+                claims());
+        token.sign(P256.signer());
+
+        assertRefused(token.serialize());
+    }
+
+    @Test
+    void aRememberedTokenEndsWhenAnotherKeyHasItsKid() throws Exception {
+        AtomicReference<PublicKey> trusted = new AtomicReference<>(P256.publicKey());
+        SignedTokens changing = new SignedTokens(() -> P256, kid -> Optional.of(trusted.get()), CLOCK);
+        String token = changing.signForUseHere(claims());
+        changing.verify(token);
+
+        trusted.set(KeyPairs.p256().getPublic());
+
+        assertThatThrownBy(() -> changing.verify(token)).hasMessageContaining("signature is invalid");
+    }
+
+    @Test
+    void aSignatureIsRememberedFromItsFirstCheckUntilTheTokenExpires() throws Exception {
+        String token = tokens.sign(claims());
+        String expired = tokens.signForUseHere(
+                new JWTClaimsSet.Builder().expirationTime(Date.from(NOW)).build());
+        assertThat(Stream.of(token, expired).filter(tokens::remembers)).containsExactly(expired);
+
+        assertThat(tokens.verify(token)).isSameAs(tokens.verify(token));
+        assertThatThrownBy(() -> tokens.verify(expired)).hasMessageContaining("expired");
+
+        assertThat(Stream.of(token, expired).filter(tokens::remembers)).containsExactly(token);
+    }
+
+    @Test
+    void onlyAGenuineTokenTellsAModelIndex() {
+        SigningKey stranger = signingKey(KeyPairs.p256());
+        String ours = new SignedTokens(() -> P256, TrustedKeys.only(() -> P256), CLOCK, () -> 7).sign(claims());
+        String forged =
+                new SignedTokens(() -> stranger, TrustedKeys.only(() -> stranger), CLOCK, () -> 7).sign(claims());
+
+        assertThat(Stream.of(ours, forged, tokens.sign(claims())).map(tokens::modelIndex))
+                .containsExactly(7L, -1L, -1L);
+    }
+
+    @Test
+    void aKeyKnowsItsTokensAlsoUnderANewCertificate() {
+        KeyPair keys = KeyPairs.p256();
+        SigningKey before = signingKey(keys);
+        SigningKey after = signingKey(keys);
+        SignedTokens renewed = new SignedTokens(() -> after, TrustedKeys.only(() -> after), CLOCK);
+        String earlier = new SignedTokens(() -> before, TrustedKeys.only(() -> before), CLOCK).sign(claims());
+        String later = renewed.sign(claims());
+
+        assertThat(Stream.of(earlier, later, tokens.sign(claims()), "garbage").filter(renewed::isBySigningKey))
+                .containsExactly(earlier, later);
+        assertThat(SignedTokens.keyOf(later))
+                .contains(Fingerprint.of(renewed.certificate()).hex());
+    }
+
+    /** Each is the base64 of {@code null}, or of a header. */
+    @ParameterizedTest
+    @ValueSource(strings = {"bnVsbA.bnVsbA.c2ln", "eyJhbGciOiJFUzI1NiJ9.bnVsbA.c2ln"})
+    void aPartThatIsNullIsRefusedLikeOtherGarbage(String token) {
+        assertRefused(token);
+        assertThat(SignedTokens.keyOf(token)).isEmpty();
+        assertThat(tokens.isBySigningKey(token)).isFalse();
+        assertThatThrownBy(() -> ForeignToken.parse(token)).isInstanceOf(ParseException.class);
     }
 
     private void assertRefused(String token) {

@@ -64,8 +64,7 @@ public final class JobTokens {
         ForeignToken jwt;
         try {
             jwt = ForeignToken.parse(token);
-        } catch (ParseException | IllegalArgumentException | NullPointerException e) {
-            // Nimbus throws the last for a part that is 'null'.
+        } catch (ParseException | IllegalArgumentException e) {
             throw new Refusal("it is not a signed JWT");
         }
         if (!rule.issuer().equals(jwt.claims().getIssuer())) {

@@ -1,7 +1,6 @@
 package io.zitipekko.actors.router.edge.session;
 
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import io.zitipekko.actors.router.datamodel.RouterDataModel;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.ServiceSessionClaims;
@@ -35,7 +34,7 @@ public final class SessionTokens {
             return false;
         }
         try {
-            JWTClaimsSet claims = SignedJWT.parse(text).getJWTClaimsSet();
+            JWTClaimsSet claims = SignedTokens.parse(text).getJWTClaimsSet();
             return claims != null && "s".equals(claims.getStringClaim("z_t"));
         } catch (ParseException | IllegalArgumentException e) {
             return false;
