@@ -41,6 +41,7 @@ class ControllerCheckTest {
         assertThat(check.keptIn("text")).isEqualTo("text");
 
         check.check(controller);
+        assertThat(learned).hasValue(1);
         check.check(controller);
 
         assertThat(learned).hasValue(1);
@@ -63,8 +64,18 @@ class ControllerCheckTest {
     void theRecordLeavesABundleReadable() {
         String recorded = ControllerCheck.recordedIn(Pem.write(CA.chain()).strip());
 
+        assertThat(recorded.lines()).contains(ControllerCheck.RECORD);
+        assertThat(ControllerCheck.recordedIn("")).isEqualTo(ControllerCheck.RECORD + "\n");
         assertThat(Pem.certificates(recorded)).isEqualTo(CA.chain());
         assertThat(ControllerCheck.recordedIn(recorded)).isEqualTo(recorded);
+    }
+
+    @Test
+    void aCertificateWithTwoIdsIsNoControllers() {
+        X509Certificate both =
+                CA.issueServer(subject("spiffe://test/controller/c1", "spiffe://test/controller/c2"), DAY);
+
+        assertThatThrownBy(() -> ControllerCheck.idOnly().check(both)).hasMessageContaining("no SPIFFE id");
     }
 
     private static CertificateSubject subject(String... uris) {

@@ -141,7 +141,40 @@ class RetirementsTest {
                 .as("same key")
                 .isEmpty();
         assertThat(list.refusal(controller)).isEmpty();
+        assertThat(list.refusal(pki.intermediate
+                        .issueIntermediate(CertificateSubject.commonName("r1"), keys, "net", 0, TestPki.YEAR)
+                        .certificate()))
+                .as("a CA that may have no CAs below it")
+                .isEmpty();
         assertThat(list.refusal(pki.intermediate.certificate())).isEmpty();
+    }
+
+    @Test
+    void aSecondSpiffeIdDoesNotSaveADeletedRouter() {
+        AlternativeNames names =
+                AlternativeNames.of(SpiffeId.controller("net", "r1")).with(SpiffeId.router("net", "r1"));
+        X509Certificate router =
+                pki.intermediate.issueNode(CertificateSubject.of("r1", keys.getPublic(), names), TestPki.YEAR);
+
+        assertThat(new Retirements(List.of(), List.of("r1")).refusal(router)).isPresent();
+    }
+
+    @Test
+    void aListOfRoutersAloneDiffersFromAnyOtherAndSoDoesItsDigest() {
+        Retirements one = Retirements.parse("router r1");
+        Retirements other = Retirements.parse("router r2");
+
+        assertThat(one).isNotEqualTo(other).isNotEqualTo(Retirements.NONE);
+        assertThat(one.digest()).isNotEmpty().isNotEqualTo(other.digest());
+        assertThat(Retirements.NONE.digest()).isEmpty();
+    }
+
+    @Test
+    void aListNamesNoRouterWithASpaceAndHasAtMostOneMebibyte() {
+        assertThat(Stream.of("r1", "r 1", "").filter(Retirements::canName)).containsExactly("r1");
+        assertThat(Retirements.parse("#".repeat(Retirements.MAX_BYTES))).isEqualTo(Retirements.NONE);
+        assertThatThrownBy(() -> Retirements.parse("#".repeat(Retirements.MAX_BYTES + 1)))
+                .hasMessageContaining("at most");
     }
 
     @Test

@@ -11,12 +11,10 @@ import io.zitipekko.transport.pki.CertificateSubject;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.security.KeyPair;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.pekko.util.ByteString;
@@ -76,11 +74,11 @@ final class LaterDialsTest {
             Offer offer = Offer.parse(text);
             String renumbered = new Offer(offer.dialer(), offer.number() + 1, offer.tickets()).text();
 
-            admit("host", exchange, text, new End()).getNow(null).refuse("the server is down");
+            admit("host", exchange, text, new MemoryWire()).getNow(null).refuse("the server is down");
 
-            assertThat(admit("host", exchange, text, new End())).isCompleted();
-            assertThat(admit("host", exchange, text, new End())).isNotDone();
-            assertThat(admit("host", exchange, renumbered, new End())).isNotDone();
+            assertThat(admit("host", exchange, text, new MemoryWire())).isCompleted();
+            assertThat(admit("host", exchange, text, new MemoryWire())).isNotDone();
+            assertThat(admit("host", exchange, renumbered, new MemoryWire())).isNotDone();
         }
     }
 
@@ -96,7 +94,7 @@ final class LaterDialsTest {
             byte[] answer =
                     new Step.Resumed(other.session(), one.message()).encoded().toArray();
 
-            assertThatThrownBy(() -> exchange.finish(answer, End::new, DAY)
+            assertThatThrownBy(() -> exchange.finish(answer, MemoryWire::new, DAY)
                             .toCompletableFuture()
                             .join())
                     .hasMessageContaining("not genuine");
@@ -104,7 +102,7 @@ final class LaterDialsTest {
     }
 
     private Step.Resumed resumed(String host, DialingEnd.Exchange exchange, String offer) {
-        return Step.parse(admit(host, exchange, offer, new End())
+        return Step.parse(admit(host, exchange, offer, new MemoryWire())
                         .getNow(null)
                         .accept()
                         .answer())
@@ -113,10 +111,8 @@ final class LaterDialsTest {
 
     /** Connects, and returns the kind of the host's answer. */
     private byte dial(String host) {
-        End ofDialer = new End();
-        End ofHost = new End();
-        ofDialer.peer = ofHost;
-        ofHost.peer = ofDialer;
+        MemoryWire ofDialer = new MemoryWire();
+        MemoryWire ofHost = new MemoryWire(ofDialer);
         try (DialingEnd.Exchange exchange = begin()) {
             CompletableFuture<Admission.Proved.Acceptance> accepted = admit(
                             host, exchange, exchange.offer().orElseThrow(), ofHost)
@@ -138,7 +134,7 @@ final class LaterDialsTest {
 
     /** Not done while the host waits for the dialer's TLS flight. */
     private CompletableFuture<Admission.Proved> admit(
-            String host, DialingEnd.Exchange exchange, String offer, End wire) {
+            String host, DialingEnd.Exchange exchange, String offer, MemoryWire wire) {
         return hosts.computeIfAbsent(host, name -> new HostingEnd(end(name)))
                 .admit(
                         new HostingEnd.Request(TERMS, Optional.of(exchange.publicKey()), Optional.of(offer), "router"),
@@ -163,36 +159,12 @@ final class LaterDialsTest {
                 () -> nanos);
     }
 
-    private static Identity identity(String name) {
+    static Identity identity(String name) {
         KeyPair keys = KeyPairs.p256();
         return Identity.of(
                 List.of(CA.issueClient(CertificateSubject.of(name, keys.getPublic(), AlternativeNames.NONE), DAY)),
                 keys.getPrivate(),
                 List.of(),
                 TrustAnchors.none());
-    }
-
-    private static final class End extends Wire {
-        private final Queue<ByteString> arrived = new ArrayDeque<>();
-        private End peer;
-        private ByteString hello;
-
-        @Override
-        protected void send(ByteString payload) {
-            if (peer != null) {
-                peer.arrived.add(payload);
-                peer.onReadable();
-            }
-        }
-
-        @Override
-        protected ByteString poll() {
-            return arrived.poll();
-        }
-
-        @Override
-        protected void close(String reason) {
-            peer = null;
-        }
     }
 }

@@ -33,4 +33,21 @@ final class ReplayWindowTest {
         assertThat(window.take(1)).isFalse();
         assertThat(window.take(1 + ReplayWindow.SIZE)).isFalse();
     }
+
+    @Test
+    void aNumberIsTooOldOnceItHasLeftTheWindow() {
+        assertThat(window.take(0)).isFalse();
+        window.take(10 + ReplayWindow.SIZE);
+
+        assertThat(window.take(9)).isFalse();
+        assertThat(window.take(11)).isTrue();
+    }
+
+    @Test
+    void theOldestNumberInTheWindowStaysTakenAlsoAfterAMillionDials() {
+        window.take(1_000_001);
+        window.take(1_000_000 + ReplayWindow.SIZE);
+
+        assertThat(window.take(1_000_001)).isFalse();
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
+import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.Grant;
@@ -21,10 +22,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExpiringModelTest {
     private static final IdentityId BOB = new IdentityId("bob");
@@ -212,10 +218,106 @@ class ExpiringModelTest {
         pass(Duration.ofHours(1));
         assertThat(allowed()).isTrue();
         List<Boolean> seen = new ArrayList<>();
-        model.subscribe(commit -> seen.add(commit.after().policies().allows(BOB, DB, PolicyType.DIAL)));
+        Model.Subscription subscription =
+                model.subscribe(commit -> seen.add(commit.after().policies().allows(BOB, DB, PolicyType.DIAL)));
 
         commit(Samples.delete(ServicePolicies.TYPE, "p"));
+        subscription.close();
+        commit(Samples.put(Samples.service("web")));
 
         assertThat(seen).containsExactly(false);
+    }
+
+    @Test
+    void eachGrantEndsAtItsOwnTime() {
+        pass(Duration.ofMinutes(10));
+        commit(Samples.put(
+                Grants.TYPE,
+                GRANT.withId(new GrantId("g2")).withExpiresAt(GRANT.expiresAt().plusSeconds(600))));
+        pass(Duration.ofMinutes(50));
+
+        assertThat(model.view().expiredGrants()).containsOnlyKeys(GRANT.id());
+        assertEndsInMinutes(10);
+    }
+
+    @Test
+    void aClockThatStepsForwardALittleShortensAGrant() {
+        pass(Duration.ofMinutes(10));
+        wall = wall.plusSeconds(60);
+        assertThat(allowed()).isTrue();
+
+        wall = wall.minusSeconds(60);
+
+        assertEndsInMinutes(49);
+    }
+
+    @Test
+    void aSnapshotAfterTheClockHasSteppedBackALittleAddsNoTime() {
+        pass(Duration.ofMinutes(20));
+        wall = wall.minus(Duration.ofMinutes(5));
+
+        member.fallBehind();
+        commit(Samples.put(Samples.service("web")));
+        member.catchUpBySnapshot();
+
+        assertEndsInMinutes(40);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStepForwardCountsAlsoAtAControllerThatHasRunForLong(boolean anotherHasExpired) {
+        commit(Samples.put(
+                Grants.TYPE,
+                GRANT.withId(new GrantId("g2"))
+                        .withExpiresAt(Samples.THEN.plusSeconds(anotherHasExpired ? 60 : 3600))));
+        pass(Duration.ofMinutes(50));
+        clock.notBefore(wall);
+
+        wall = wall.plus(Duration.ofMinutes(11));
+
+        assertThat(allowed()).isFalse();
+    }
+
+    @Test
+    void aGrantThatASnapshotLacksIsForgotten() {
+        member.fallBehind();
+        commit(Samples.delete(Grants.TYPE, "g1"));
+
+        member.catchUpBySnapshot();
+
+        assertThat(clock.time()).isEmpty();
+    }
+
+    @Test
+    void theFaultsOfTheStoreStayVisible() {
+        Model faulty = new Model() {
+            @Override
+            public ModelView view() {
+                return stored.view();
+            }
+
+            @Override
+            public CompletionStage<Commit> propose(Proposal proposal) {
+                return stored.propose(proposal);
+            }
+
+            @Override
+            public Subscription subscribe(Consumer<Commit> listener) {
+                return stored.subscribe(listener);
+            }
+
+            @Override
+            public Optional<String> fault() {
+                return Optional.of("no quorum");
+            }
+
+            @Override
+            public Optional<String> storeFault() {
+                return Optional.of("the disk is full");
+            }
+        };
+
+        assertThat(new ExpiringModel(faulty, clock).fault()).contains("no quorum");
+        assertThat(new ExpiringModel(faulty, clock).storeFault()).contains("the disk is full");
     }
 }

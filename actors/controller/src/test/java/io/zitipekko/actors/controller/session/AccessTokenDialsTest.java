@@ -19,8 +19,10 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouterPolicies;
+import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServiceEdgeRouterPolicies;
 import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.oidc.OidcClaims;
 import io.zitipekko.actors.token.oidc.OidcClaimsBuilder;
@@ -270,5 +272,20 @@ class AccessTokenDialsTest {
                 .isEqualTo(Refusal.WRONG_SESSION_TYPE);
         assertThat(refusal(authorizer.decide(other, granted.token(), PolicyType.DIAL, router)))
                 .isEqualTo(Refusal.INVALID_SESSION);
+    }
+
+    @Test
+    void whatWasAllowedIsNotConfirmedForADisabledIdentityOrADeletedService() {
+        DialAuthorizer authorizer = world.sessions.dialAuthorizer();
+        OidcClaims host = loginOf(new IdentityId(tag + "host"));
+        DialDecision.Allowed dial = (DialDecision.Allowed) dial();
+        DialDecision.Allowed bind = (DialDecision.Allowed) bind(host, router);
+
+        world.replace(Identities.TYPE, dial.identity(), dial.identity().withDisabled(Instant.now(), null));
+        world.delete(Services.TYPE, service.value());
+
+        assertThat(refusal(authorizer.confirm(dial, PolicyType.DIAL, router))).isEqualTo(Refusal.INVALID_API_SESSION);
+        assertThat(text(authorizer.confirm(bind, PolicyType.BIND, router))).isEqualTo("the service was deleted");
+        assertThat(refusal(bind(host, router))).isEqualTo(Refusal.INVALID_SERVICE);
     }
 }

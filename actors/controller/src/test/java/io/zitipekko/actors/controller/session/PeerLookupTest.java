@@ -4,12 +4,22 @@ import static io.zitipekko.actors.controller.session.SessionWorld.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.zitipekko.actors.controller.login.TimeOrderedIds;
 import io.zitipekko.actors.controller.work.BoundedWork;
+import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.EdgeRouter;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Revocation;
+import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.transport.identity.Fingerprint;
+import io.zitipekko.transport.identity.SpiffeId;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.pki.AlternativeNames;
 import io.zitipekko.transport.pki.CertificateSubject;
@@ -18,15 +28,18 @@ import io.zitipekko.transport.secret.KeyExchange;
 import io.zitipekko.transport.verified.DialTerms;
 import io.zitipekko.transport.verified.PeerQuery;
 import io.zitipekko.transport.verified.Trial;
+import io.zitipekko.transport.verified.Verification;
 import io.zitipekko.transport.verified.VerifiedPeer;
-import java.time.Clock;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -109,14 +122,103 @@ final class PeerLookupTest {
         }
     }
 
+    @Test
+    void onlyAnIdentityThatMayBeTheOtherEndMayAskOrIsNamed() {
+        try (SessionWorld world = new SessionWorld(Duration.ofMinutes(30))) {
+            world.aServiceNetwork("");
+            PeerQuery aboutAHost = new PeerQuery(
+                    "service", true, world.certificateFor("client").chain());
+
+            assertThat(Stream.of("client", "host")
+                            .filter(asker -> world.sessions.peers().mayAsk(new IdentityId(asker), aboutAHost)))
+                    .containsExactly("client");
+            assertThat(find(world, aboutAHost, () -> true))
+                    .as("it may only dial")
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aRoutersCertificateProvesItsTunnelerUntilItExpiresOrTheRouterIsDisabled() {
+        try (SessionWorld world = new SessionWorld(Duration.ofMinutes(30))) {
+            world.aServiceNetwork("");
+            PeerQuery query = dialer(world, AlternativeNames.NONE);
+            X509Certificate leaf = query.chain().get(0);
+            EdgeRouter office = Samples.router("office", true).withFingerprint(Fingerprint.of(leaf));
+            world.put(
+                    Samples.put(office),
+                    Samples.put(Samples.servicePolicy(
+                            "all", PolicyType.DIAL, Semantic.ANY_OF, List.of("#all"), List.of("#all"))));
+            Instant end = leaf.getNotAfter().toInstant();
+
+            assertThat(find(world, query, () -> true, end))
+                    .map(VerifiedPeer::identityId)
+                    .contains("office");
+            assertThat(find(world, query, () -> true, end.plusSeconds(1))).isEmpty();
+            world.replace(EdgeRouters.TYPE, office, office.withDisabled(true));
+            assertThat(find(world, query, () -> true)).isEmpty();
+        }
+    }
+
+    @Test
+    void aSessionCertificateProvesItsIdentityForADayIfItIsMarkedAndItsSessionStands() {
+        try (SessionWorld world = new SessionWorld(Duration.ofMinutes(30))) {
+            world.aServiceNetwork("");
+            Instant made = Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.SECONDS);
+            Instant end = made.plus(Duration.ofDays(1));
+            String name =
+                    "/identity/client/apiSession/login/apiSessionCertificate/" + new TimeOrderedIds(() -> made).next();
+            PeerQuery marked = dialer(
+                    world, AlternativeNames.of(new SpiffeId("test", name + Verification.SESSION_CERTIFICATE_MARK)));
+
+            assertThat(find(world, marked, () -> true, end.minusMillis(1)))
+                    .map(VerifiedPeer::identityId)
+                    .contains("client");
+            assertThat(find(world, marked, () -> true, end)).isEmpty();
+            assertThat(find(world, dialer(world, AlternativeNames.of(new SpiffeId("test", name))), () -> true))
+                    .isEmpty();
+            get(world.sessions
+                    .revocations()
+                    .revoke(Revocation.Type.API_SESSION, "login", Map.of(), Proposal.Author.CONTROLLER));
+            assertThat(find(world, marked, () -> true)).isEmpty();
+        }
+    }
+
+    @Test
+    void aPeerNeedsNoProofOnlyIfAnotherProgramMayPlayItsPart() {
+        try (SessionWorld world = new SessionWorld(Duration.ofMinutes(30))) {
+            world.aServiceNetwork("");
+            world.put(Samples.put(Samples.service("auto", "services")
+                    .withMeta(
+                            Samples.META.updated(Samples.THEN, Map.of(AutoVerification.TAG, AutoVerification.AUTO)))));
+            world.certificateFor("client");
+
+            assertThat(find(world, new PeerQuery("auto", false, List.of()), () -> true))
+                    .contains(PeerQuery.ANYONE);
+            assertThat(find(world, new PeerQuery("auto", true, List.of()), () -> true))
+                    .isEmpty();
+        }
+    }
+
+    private static PeerQuery dialer(SessionWorld world, AlternativeNames names) {
+        X509Certificate leaf = world.intermediate.issueClient(
+                CertificateSubject.of("peer", KeyPairs.p256().getPublic(), names), Duration.ofDays(2));
+        return new PeerQuery("service", false, List.of(leaf));
+    }
+
     private static Optional<VerifiedPeer> find(SessionWorld world, PeerQuery query, BooleanSupplier catchUp) {
+        return find(world, query, catchUp, Instant.now());
+    }
+
+    private static Optional<VerifiedPeer> find(
+            SessionWorld world, PeerQuery query, BooleanSupplier catchUp, Instant now) {
         return get(new PeerLookup(
                         world.model,
                         world.authority,
                         world.sessions.peers().trials(),
                         new BoundedWork(Runnable::run, 2, "peer verification"),
                         () -> CompletableFuture.completedStage(catchUp.getAsBoolean()),
-                        Clock.systemUTC())
+                        () -> now)
                 .find(query));
     }
 }

@@ -4,18 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.ConfigType;
 import io.zitipekko.actors.model.entity.EdgeRouter;
 import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.PolicyType;
 import io.zitipekko.actors.model.entity.Semantic;
 import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.ConfigId;
+import io.zitipekko.actors.model.id.ConfigTypeId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RouterId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Authenticators;
+import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.transport.verified.Verification;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -136,5 +146,91 @@ final class AutoVerificationTest {
         assertThat(Stream.of("db1", "db2", "shard", "")
                         .filter(instance -> rule.demandsProof(DB, PolicyType.BIND, instance)))
                 .containsExactly("db1");
+    }
+
+    @Test
+    void onlyTheConfigOfItsOwnTypeAlwaysRequiresProof() {
+        enroll("foreign", false);
+        change(
+                Samples.put(
+                        ConfigTypes.TYPE,
+                        new ConfigType(new ConfigTypeId("other"), Samples.META, "other", "service", null)),
+                Samples.put(Samples.config("other", "other", "{}")),
+                Samples.put(Samples.config("verified", Verification.CONFIG_TYPE, "{}")));
+        Service required = DB.withConfigs(List.of(new ConfigId("other"), new ConfigId("verified")));
+        Service plain = tagged(Map.of()).withConfigs(List.of(new ConfigId("other")));
+        AutoVerification rule = new AutoVerification(model.view());
+
+        assertThat(rule.demandsProof(required, PolicyType.DIAL, "")).isTrue();
+        assertThat(rule.demandsProof(plain, PolicyType.DIAL, "")).isFalse();
+    }
+
+    @Test
+    void itBindsOnlyOwnEnds() {
+        enroll("own", true);
+        enroll("foreign", false);
+        EdgeRouter office = Samples.router("office", true);
+        change(Samples.put(office), Samples.put(Samples.router("other", true)));
+        mark(office, true);
+
+        assertThat(Stream.of("own", "foreign", "office", "other")
+                        .filter(id -> AutoVerification.isOwn(model.view(), new IdentityId(id))))
+                .containsExactly("own", "office");
+        assertThat(AutoVerification.binds(model.view(), DB, office.id())).isTrue();
+        assertThat(AutoVerification.binds(model.view(), DB, new RouterId("other")))
+                .isFalse();
+        assertThat(AutoVerification.binds(model.view(), tagged(Map.of()), office.id()))
+                .isFalse();
+    }
+
+    @Test
+    void aSignerThatCannotLogInAsAnIdentityDoesNotLiftIt() {
+        AuthPolicy withoutTokens = Samples.authPolicy("strict", "strict", "by-id");
+        change(
+                Samples.put(Samples.identity("invited")),
+                Samples.put(
+                        ExternalJwtSigners.TYPE, Samples.signer("off", "off").withEnabled(false)),
+                Samples.put(
+                        ExternalJwtSigners.TYPE,
+                        Samples.signer("external", "external").withUseExternalId(true)));
+        assertThat(lifters()).isEmpty();
+
+        change(
+                Samples.put(ExternalJwtSigners.TYPE, Samples.signer("by-id", "by-id")),
+                Samples.put(AuthPolicies.TYPE, withoutTokens),
+                Samples.put(Samples.identity("strict").withAuthPolicyId(withoutTokens.id())));
+
+        assertThat(lifters()).containsExactly("invited");
+    }
+
+    @Test
+    void oneReportKeepsDialersAndHostsOfEachServiceApart() {
+        enroll("foreign", false);
+        Service web = Samples.service("web");
+        change(
+                Samples.put(web),
+                Samples.put(Samples.servicePolicy(
+                        "web", PolicyType.DIAL, Semantic.ANY_OF, List.of("#all"), List.of("@web"))));
+        AutoVerification rule = new AutoVerification(model.view());
+
+        assertThat(rule.lifters(web, PolicyType.DIAL)).containsExactly("foreign");
+        assertThat(rule.lifters(web, PolicyType.BIND)).isEmpty();
+        assertThat(rule.lifters(DB, PolicyType.BIND)).containsExactly("foreign");
+    }
+
+    @Test
+    void anInstanceBelongsToTheHostOfThatNameOrToNobody() {
+        change(
+                Samples.put(Samples.identity("db1")),
+                Samples.put(Samples.identity("db2")),
+                Samples.put(Samples.service("web")));
+        IdentityId host = new IdentityId("db1");
+
+        assertThat(Stream.of("db1", "db2", "shard")
+                        .filter(instance -> Instances.admits(model.view(), DB.id(), instance, host)))
+                .containsExactly("db1", "shard");
+        assertThat(Instances.owner(model.view(), new ServiceId("web"), "db1"))
+                .as("it may not bind")
+                .isEmpty();
     }
 }

@@ -21,6 +21,7 @@ import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.Grants;
@@ -30,10 +31,13 @@ import io.zitipekko.actors.model.type.people.People;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AccessRequestsTest {
     private static final Person ALICE = Samples.person("alice", "staff", "leads");
@@ -235,6 +239,143 @@ class AccessRequestsTest {
                 .orElseThrow();
         assertThat(left.requesterRoles()).isEmpty();
         assertThat(left.approverRoles()).isEmpty();
+    }
+
+    @Test
+    void aRequestIsVisibleOnlyToItsPersonAndItsApprovers() {
+        for (Decider allowed : List.of(as("phone"), Decider.of(ALICE), as("bobs"), as("root"))) {
+            assertThat(AccessRequests.visible(model.view(), R1, allowed, now)).isEqualTo(request());
+        }
+        assertThatThrownBy(() -> AccessRequests.visible(model.view(), R1, as("eve"), now))
+                .hasMessageContaining("no request");
+        assertThat(AccessRequests.madeBy(model.view(), as("phone"))).containsExactly(request());
+        assertThat(AccessRequests.madeBy(model.view(), as("bobs"))).isEmpty();
+    }
+
+    @Test
+    void anIdentityWithThePersonsIdDoesNotSeeTheirRequests() {
+        commit(put(Samples.identity("alice")));
+
+        assertThat(AccessRequests.madeBy(model.view(), as("alice"))).isEmpty();
+    }
+
+    @Test
+    void aPersonInABrowserApprovesOnlyForTheirOwnGroups() {
+        Person carol = Samples.person("carol", "staff");
+        commit(put(People.TYPE, carol));
+
+        assertThat(RequestPolicies.hasApprover(model.view(), Decider.of(carol))).isFalse();
+        assertThatThrownBy(() -> approval("r1", Decider.of(carol))).hasMessageContaining("no request");
+    }
+
+    @Test
+    void anAdministratorDecidesAllRequestsOldestFirstUnlessDisabled() {
+        commit(put(Samples.service("older", "prod")));
+        now = THEN.minusSeconds(1);
+        commit(ask("r2", "laptop", "older", HOUR));
+
+        assertThat(decidable(as("root"))).containsExactly("r2", "r1");
+        assertThat(decidable(Decider.of(model.view(), identity("root").withDisabled(now, null))))
+                .isEmpty();
+    }
+
+    @Test
+    void aDenialRecordsWhoDecidedAndGivesNothing() {
+        String comment = "x".repeat(Grants.MAX_REASON_LENGTH);
+        assertThatThrownBy(() -> AccessRequests.deny(model.view(), R1, as("bobs"), comment + "x", now))
+                .hasMessageContaining("up to 500 characters");
+
+        commit(AccessRequests.deny(model.view(), R1, as("bobs"), comment, now));
+
+        assertThat(request().status()).isEqualTo(Status.DENIED);
+        assertThat(request().decision())
+                .isEqualTo(new AccessRequest.Decision(
+                        BOB.id(),
+                        "bob",
+                        new IdentityId("bobs"),
+                        identity("bobs").name(),
+                        comment));
+        assertThat(model.view().all(Grants.TYPE)).isEmpty();
+    }
+
+    @Test
+    void theWriterRefusesARequestThatWasAlteredOrIsAlreadyDecided() {
+        AccessRequest.Decision byEve = new AccessRequest.Decision(null, "", new IdentityId("eve"), "eve", "");
+        Map.of(
+                        "cannot be changed", request().withDurationSeconds(1),
+                        "expected a decision", request().withStatus(Status.APPROVED),
+                        "no request 'r1'",
+                                request().withStatus(Status.WITHDRAWN).withDecision(byEve))
+                .forEach((reason, after) -> assertThatThrownBy(
+                                () -> commit(replace(AccessRequests.TYPE, request(), after)))
+                        .hasMessageContaining(reason));
+
+        AccessRequest next = request().withId(new AccessRequestId("r2"));
+        Map.of(
+                        "a new request is pending", next.withStatus(Status.APPROVED),
+                        "the reason has 0 characters", next.withReason(""),
+                        "no request policy allows", next.withServiceId(new ServiceId("web")))
+                .forEach((reason, made) -> assertThatThrownBy(() -> commit(put(AccessRequests.TYPE, made)))
+                        .hasMessageContaining(reason));
+    }
+
+    @Test
+    void aDisabledIdentityLearnsNoLimit() {
+        commit(replace(Identities.TYPE, identity("phone"), identity("phone").withDisabled(THEN, null)));
+
+        assertThatThrownBy(() -> commit(ask("r2", "phone", "db", HOUR)))
+                .hasMessageContaining("no request policy allows");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 8 * 3600})
+    void aRequestMayLastFromASecondToThePolicysLimit(long seconds) {
+        commit(put(Samples.service("id", "name", List.of(), "prod")));
+        commit(ask("r2", "laptop", "id", Duration.ofSeconds(seconds)));
+
+        AccessRequest made =
+                model.view().get(AccessRequests.TYPE, new AccessRequestId("r2")).orElseThrow();
+        assertThat(decidable(as("bobs"))).contains("r2");
+        assertThat(AccessRequests.serviceName(model.view(), made)).isEqualTo("name");
+        assertThat(AccessRequests.personName(model.view(), made)).isEqualTo("alice");
+        assertThat(AccessRequests.identityName(model.view(), made))
+                .isEqualTo(identity("laptop").name());
+    }
+
+    @Test
+    void aPolicyWithAMistakeIsRefused() {
+        commit(put(Samples.fabricService("fabric")));
+        long longest = Grants.LONGEST.toSeconds();
+        Map.of(
+                        "name", POLICY.withName(""),
+                        "role 'prod'", POLICY.withServiceRoles(List.of("prod")),
+                        "fabric", POLICY.withServiceRoles(List.of("@fabric")),
+                        "role 'staff'", POLICY.withRequesterRoles(List.of("staff")),
+                        "role 'leads'", POLICY.withApproverRoles(List.of("leads")),
+                        "'0s'", POLICY.withMaxDurationSeconds(0),
+                        "90 days", POLICY.withMaxDurationSeconds(longest + 1))
+                .forEach((reason, policy) -> assertThatThrownBy(
+                                () -> commit(replace(RequestPolicies.TYPE, POLICY, policy)))
+                        .hasMessageContaining(reason));
+
+        commit(put(
+                RequestPolicies.TYPE,
+                Samples.requestPolicy("p2", "@db", "#all", "#all").withMaxDurationSeconds(1)));
+        commit(replace(RequestPolicies.TYPE, POLICY, POLICY.withMaxDurationSeconds(longest)));
+    }
+
+    @Test
+    void aDeletedServiceOrApproverLeavesNoRoleForASuccessor() {
+        commit(put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "#all", "@eve")));
+
+        commit(delete(Services.TYPE, "web"), delete(Identities.TYPE, "eve"), delete(Services.TYPE, "db"));
+
+        RequestPolicy left = model.view()
+                .find(RequestPolicies.TYPE, RequestPolicies.BY_NAME, "p2")
+                .orElseThrow();
+        assertThat(left.serviceRoles()).isEmpty();
+        assertThat(left.approverRoles()).isEmpty();
+        assertThat(model.view().all(AccessRequests.TYPE)).isEmpty();
     }
 
     private void refusedAfter(Change loss, List<Change> approval, String text) {

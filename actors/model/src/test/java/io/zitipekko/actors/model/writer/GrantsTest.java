@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Entity;
 import io.zitipekko.actors.model.entity.Grant;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.PolicyType;
@@ -18,6 +19,7 @@ import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.entity.ServicePolicy;
 import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.PostureCheckId;
 import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.id.ServiceId;
@@ -54,7 +56,8 @@ class GrantsTest {
                 put(Samples.identity("bob")),
                 put(Samples.service("db")),
                 put(Samples.service("web")));
-        commit(put(Grants.TYPE, OF_ALICE), put(Grants.TYPE, OF_BOB));
+        commit(put(Grants.TYPE, OF_ALICE));
+        commit(Grants.create(OF_BOB).toArray(Change[]::new));
     }
 
     @Test
@@ -187,6 +190,77 @@ class GrantsTest {
         commit(replace(People.TYPE, ALICE, ALICE.withActive(false)));
 
         refused("revoked or deactivated", put(Grants.TYPE, OF_ALICE.withId(new GrantId("g3"))));
+    }
+
+    @Test
+    void takesTheChecksOfAPolicyWithAnyOfItsServicesAttributes() {
+        commit(
+                put(Samples.postureCheck("first", new PostureCheck.Domains(List.of("corp")), "strict")),
+                put(Samples.postureCheck("second", new PostureCheck.Domains(List.of("corp")), "lax")),
+                replace(Services.TYPE, Samples.service("db"), Samples.service("db", "prod")));
+
+        commit(put(Samples.guarded(
+                Samples.servicePolicy(
+                        "p", PolicyType.DIAL, Semantic.ANY_OF, List.of("#staff"), List.of("#prod", "#eu")),
+                "#strict")));
+
+        assertThat(checks()).containsExactly("first");
+    }
+
+    @Test
+    void anExtensionKeepsItsStartAndItsPolicy() {
+        Grant extended = OF_BOB.withExpiresAt(OF_BOB.expiresAt().plusSeconds(60));
+
+        refused(
+                "only the end",
+                replace(Grants.TYPE, OF_BOB, extended.withMeta(Entity.Meta.created(THEN.plusSeconds(1), Map.of()))));
+        commit(replace(Grants.TYPE, OF_BOB, extended));
+
+        assertThat(model.view().policies().allows(BOB, DB, PolicyType.DIAL)).isTrue();
+    }
+
+    @Test
+    void doesNotTakeTheIdOfAPolicy() {
+        commit(put(guarded("g3", PolicyType.DIAL, List.of("@web"))));
+
+        refused("a service policy has this id", put(Grants.TYPE, OF_BOB.withId(new GrantId("g3"))));
+    }
+
+    @Test
+    void namesItsHolderAndServiceForTheAudit() {
+        commit(
+                put(People.TYPE, Samples.person("id").withName("carol")),
+                replace(
+                        Identities.TYPE,
+                        Samples.identity("bob"),
+                        Samples.identity("bob").withName("Bob")),
+                replace(
+                        Services.TYPE,
+                        Samples.service("db"),
+                        Samples.service("db").withName("Database")));
+
+        assertThat(Grants.holderName(model.view(), OF_ALICE.withPersonId(new PersonId("id"))))
+                .isEqualTo("carol");
+        assertThat(Grants.holderName(model.view(), OF_BOB)).isEqualTo("Bob");
+        assertThat(Grants.serviceName(model.view(), OF_BOB)).isEqualTo("Database");
+    }
+
+    @Test
+    void isRewrittenOnlyWhenItsChecksChange() {
+        commit(
+                put(Samples.postureCheck("first", new PostureCheck.Domains(List.of("corp")))),
+                replace(Services.TYPE, Samples.service("db"), Samples.service("db", "prod")));
+        commit(put(guarded("mixed", PolicyType.DIAL, List.of("#prod", "@web"), "@first")));
+        assertThat(checks()).containsExactly("first");
+
+        Change same = put(guarded("same", PolicyType.DIAL, List.of("@db"), "@first"));
+
+        assertThat(model.propose(Samples.proposal(same))
+                        .toCompletableFuture()
+                        .join()
+                        .changeSet()
+                        .changes())
+                .hasSize(1);
     }
 
     private static ServicePolicy guarded(String id, PolicyType type, List<String> services, String... checks) {

@@ -22,7 +22,10 @@ import java.time.ZoneOffset;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OidcTokensTest {
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
@@ -118,5 +121,59 @@ class OidcTokensTest {
                 .isEmpty();
         assertThat(SignedJWT.parse(token).getJWTClaimsSet().getExpirationTime())
                 .isEqualTo(Date.from(NOW.plus(Duration.ofMinutes(30))));
+    }
+
+    @Test
+    void aTokenKeepsWhoVouchedForItAndWhetherRoutersMaySeeIt() throws Exception {
+        OidcClaims claims = claims(OidcClaims.Type.ACCESS)
+                .withVouchedBy("company")
+                .withKeptFromRouters(true)
+                .withAdmin(false);
+
+        assertThat(tokens.verify(tokens.sign(claims), OidcClaims.Type.ACCESS)).isEqualTo(claims);
+    }
+
+    @Test
+    void anAccessTokenAndARefreshTokenHaveOpenZitisClaims() throws Exception {
+        String access = tokens.sign(claims(OidcClaims.Type.ACCESS));
+        String refresh = tokens.sign(claims(OidcClaims.Type.REFRESH));
+
+        assertThat(Stream.of(access, refresh).filter(tokens.signatures()::remembers))
+                .containsExactly(access);
+        assertThat(signed.verify(access).getClaims()).containsKey("nbf").doesNotContainKey("azp");
+        assertThat(signed.verify(refresh).getClaims())
+                .containsEntry("azp", "native")
+                .doesNotContainKey("nbf");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jti", "iss", "sub", "z_asid"})
+    void aTokenThatLacksAnIdIsRefused(String claim) {
+        assertThatThrownBy(() -> tokens.verify(without(claim), OidcClaims.Type.ACCESS))
+                .hasMessage("token has no " + claim);
+    }
+
+    /** There are more tokens than places for remembered claims. */
+    @Test
+    void noTokenGetsTheRememberedClaimsOfAnother() throws Exception {
+        for (int n = 0; n <= 256; n++) {
+            String token = tokens.sign(claims(OidcClaims.Type.ACCESS).withTokenId("token-" + n));
+
+            OidcClaims read = tokens.verify(token, OidcClaims.Type.ACCESS);
+
+            assertThat(read.tokenId()).isEqualTo("token-" + n);
+            assertThat(tokens.verify(token, OidcClaims.Type.ACCESS)).isSameAs(read);
+        }
+    }
+
+    @Test
+    void aTokenWithoutALoginTimeIsOlderThanEveryRevocation() throws Exception {
+        assertThat(tokens.verify(without("auth_time"), OidcClaims.Type.ACCESS).authTime())
+                .isEqualTo(Instant.EPOCH);
+    }
+
+    private String without(String claim) throws InvalidTokenException {
+        JWTClaimsSet all = signed.verify(tokens.sign(claims(OidcClaims.Type.ACCESS)));
+        return signed.sign(new JWTClaimsSet.Builder(all).claim(claim, null).build());
     }
 }

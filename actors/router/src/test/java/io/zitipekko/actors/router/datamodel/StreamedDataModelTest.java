@@ -229,6 +229,34 @@ final class StreamedDataModelTest {
         }
 
         @Test
+        void aSnapshotOfTheModelLeavesNothingOutAndSortsTheMembers() {
+            Event[] others = Stream.of(
+                            event(Action.CREATE)
+                                    .setConfigType(
+                                            DataState.ConfigType.newBuilder().setId("type")),
+                            event(Action.CREATE)
+                                    .setConfig(DataState.Config.newBuilder().setId("config")),
+                            event(Action.CREATE)
+                                    .setRouter(DataState.Router.newBuilder().setId("r1")),
+                            event(Action.CREATE)
+                                    .setIsSynthetic(true)
+                                    .setPublicKey(
+                                            DataState.PublicKey.newBuilder().setKid("key")),
+                            event(Action.CREATE)
+                                    .setRevocation(DataState.Revocation.newBuilder()
+                                            .setType("IDENTITY")
+                                            .setId("bob")))
+                    .map(Event.Builder::build)
+                    .toArray(Event[]::new);
+            model.replace(snapshot(10, others));
+            model.apply(changes(11, 10, identities("p", true, "bob"), identities("p", true, "alice")));
+
+            assertThat(model.snapshot().getEventsList())
+                    .contains(others)
+                    .contains(identities("p", true, "alice", "bob"));
+        }
+
+        @Test
         void aSnapshotOfTheModelMakesAnEqualModel() {
             aliceMayDial();
             StreamedDataModel other = new StreamedDataModel();

@@ -1,6 +1,7 @@
 package io.zitipekko.actors.router.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.zitipekko.actors.model.Change;
@@ -18,6 +19,7 @@ import io.zitipekko.actors.token.SignedTokens;
 import io.zitipekko.actors.token.SignedTokensTest;
 import io.zitipekko.actors.token.SigningKey;
 import io.zitipekko.actors.token.TrustedKeys;
+import io.zitipekko.transport.identity.Fingerprint;
 import io.zitipekko.transport.pki.KeyPairs;
 import java.time.Clock;
 import java.time.Instant;
@@ -26,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AccessTokensTest {
     private final SigningKey key = SignedTokensTest.signingKey(KeyPairs.p256());
@@ -92,6 +96,61 @@ class AccessTokensTest {
 
         assertThat(token.endedBy(new TestModel(), Instant.now()))
                 .contains("the access token's signing key was removed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "z_t, r, not an access token",
+        "aud, other, token audience",
+        "sub, , no sub",
+        "z_asid, , no sub or z_asid",
+        "z_cfs, text, invalid claims"
+    })
+    void aControllersTokenForSomethingElseIsRefused(String claim, String value, String reason) {
+        assertThatThrownBy(() -> verified(claims().claim(claim, value).build()))
+                .isInstanceOf(InvalidTokenException.class)
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void aTokenEndsAtItsTimeAndWithItsSession() throws Exception {
+        AccessToken token = verified(claims().build());
+        assertThat(token.endedBy(model, token.expiresAt())).contains("access token expired");
+
+        model.revokeApiSession("session");
+
+        assertThat(token.endedBy(model, token.since())).contains("API session revoked");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"company, -1, false", "company, 0, true", "other, 0, false"})
+    void aTokenEndsWithACredentialThatWasRevokedInTheSecondOfItsLoginOrLater(String id, long millis, boolean ends)
+            throws Exception {
+        AccessToken token = verified(claims().claim("z_via", "company").build());
+
+        model.revokeCredential(id, token.since().plusMillis(millis));
+
+        assertThat(token.endedBy(model, token.since()).isPresent()).isEqualTo(ends);
+    }
+
+    @Test
+    void aTokenNamesItsCertificatesAndItsSecondFactor() throws Exception {
+        Fingerprint leaf = new Fingerprint("ab".repeat(20));
+        JWTClaimsSet.Builder login = claims().claim("auth_time", 1000).claim("z_cfs", List.of(leaf.hex()));
+
+        assertThat(verified(login.build()).fingerprints()).containsExactly(leaf);
+        assertThat(verified(login.claim("amr", List.of("cert")).build()).totpAt())
+                .isNull();
+        assertThat(verified(login.claim("amr", List.of("cert", "totp")).build()).totpAt())
+                .isEqualTo(Instant.ofEpochSecond(1000));
+    }
+
+    @Test
+    void aTokenWithoutALoginTimeCountsFromItsIssueOrElseFromTheEpoch() throws Exception {
+        JWTClaimsSet.Builder claims = claims().claim("auth_time", 0);
+
+        assertThat(verified(claims.issueTime(new Date(5000)).build()).since()).isEqualTo(Instant.ofEpochSecond(5));
+        assertThat(verified(claims.issueTime(null).build()).since()).isEqualTo(Instant.EPOCH);
     }
 
     private static JWTClaimsSet.Builder claims() {

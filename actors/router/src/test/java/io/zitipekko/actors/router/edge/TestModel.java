@@ -31,6 +31,7 @@ final class TestModel implements RouterDataModel {
     private final Map<String, PublicKey> keys = new ConcurrentHashMap<>();
     private final Set<String> revoked = ConcurrentHashMap.newKeySet();
     private final Map<IdentityId, Instant> revokedBefore = new ConcurrentHashMap<>();
+    private final Map<String, Instant> revokedCredentials = new ConcurrentHashMap<>();
     private final Set<RouterId> disabledRouters = ConcurrentHashMap.newKeySet();
     private final List<Consumer<Change>> listeners = new CopyOnWriteArrayList<>();
     private volatile PostureRule check = device -> PostureRule.FOR_EVER;
@@ -90,6 +91,10 @@ final class TestModel implements RouterDataModel {
 
     void revokeIdentity(String id, Instant until) {
         revokedBefore.put(new IdentityId(id), until);
+    }
+
+    void revokeCredential(String id, Instant until) {
+        revokedCredentials.put(id, until);
     }
 
     void revokeApiSession(String id) {
@@ -159,6 +164,11 @@ final class TestModel implements RouterDataModel {
     @Override
     public Optional<Instant> identityRevokedBefore(IdentityId identity) {
         return Optional.ofNullable(revokedBefore.get(identity));
+    }
+
+    @Override
+    public Optional<Instant> credentialRevokedBefore(String id) {
+        return Optional.ofNullable(revokedCredentials.get(id));
     }
 
     @Override

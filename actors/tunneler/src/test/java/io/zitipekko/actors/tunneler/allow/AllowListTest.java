@@ -9,6 +9,7 @@ import io.zitipekko.transport.address.IpLiteral;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +21,7 @@ final class AllowListTest {
         return AllowList.parse(options.replace(" --", "\n--"));
     }
 
-    private static void assertNeeds(Optional<String> reason, String option) {
+    static void assertNeeds(Optional<String> reason, String option) {
         if (option.equals("-")) {
             assertThat(reason).isEmpty();
         } else {
@@ -148,9 +149,22 @@ final class AllowListTest {
             --allow-route=192.0.2.0/24 | 'address':'::1','allowedSourceAddresses':['192.0.2.7'] | -
             --allow-route=192.0.2.0/24 | 'address':'::1','allowedSourceAddresses':['*.7'] | --allow-route 0.0.0.0/0
             --allow-name=none | 'address':'a.test','allowedSourceAddresses':['192.0.2.7'] | -
+            --allow-target=b.test        | 'address':'a.test' | --allow-target a.test:80
+            --allow-target=192.0.2.0/24 | 'forwardAddress':true,'allowedAddresses':['10.0.0.0/24'],TRANSLATED | -
+            --allow-target=192.0.3.0/24  | 'address':'a.test' | --allow-target a.test:80
+            --allow-target=192.0.2.0/24  | 'forwardAddress':true,'allowedAddresses':['*.test'] | -
+            --allow-target=*.test        | 'forwardAddress':true,'allowedAddresses':['*.a.test'] | -
+            --allow-target=a.example     | 'forwardAddress':true,'allowedAddresses':['*'] | -
+            --allow-target=a.example     | 'forwardAddress':true,'allowedAddresses':['*.test'] | --allow-target '*.test:80'
+            --strict | 'address':'::1','httpChecks':[{'url':'http://localhost/',CHECK}] | -
             """)
     void aTerminatorNeedsAllThatItsConfigUses(String options, String fields, String option) {
-        String config = "{'port':80," + fields.replace("CHECK", "'interval':'1s','timeout':'1s'") + "}";
+        String config = "{'port':80,"
+                + fields.replace("CHECK", "'interval':'1s','timeout':'1s'")
+                        .replace(
+                                "TRANSLATED",
+                                "'forwardAddressTranslations':[{'from':'10.0.0.0','to':'192.0.2.0','prefixLength':24}]")
+                + "}";
         AllowedHosting hosting = new AllowedHosting(
                 limits(options), name -> IpLiteral.parse("192.0.2.5").stream().toList());
 
@@ -158,5 +172,31 @@ final class AllowListTest {
                 hosting.blocked(HostConfigs.read(Map.of("host.v1", config.replace('\'', '"')))
                         .get(0)),
                 option);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--no-host, 0.0.0.0, -",
+        "--allow-route=127.0.0.1, 127.0.0.1, -",
+        "--allow-route=127.0.0.1, 0.0.0.0, --allow-route 0.0.0.0",
+        "--allow-route=127.0.0.1, localhost, --allow-route localhost",
+        "--allow-route=0.0.0.0/0, eth0, --allow-route any"
+    })
+    void aLocalPortNeedsARouteForEachOfItsAddresses(String options, String binding, String option) {
+        assertNeeds(AllowedAddresses.blockedPort(binding, limits(options)), option);
+    }
+
+    @Test
+    void onlyAMachineWithoutAnyTargetHostsNothing() {
+        assertThat(Stream.of("", "--strict", "--no-host")
+                        .filter(options -> limits(options).noHost().isPresent()))
+                .containsExactly("--no-host");
+    }
+
+    @Test
+    void theOptionsAreThoseThatTheOwnerWouldType() {
+        assertThat(limits("--strict --no-host --allow-name=none --allow-route=any")
+                        .options())
+                .containsExactly("--strict", "--no-host", "--allow-name=none", "--allow-route=any");
     }
 }

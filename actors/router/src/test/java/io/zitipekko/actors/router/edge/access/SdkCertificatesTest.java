@@ -99,6 +99,16 @@ class SdkCertificatesTest {
         assertThat(certificates.admits(alone)).isFalse();
     }
 
+    @Test
+    void aListedCertificateOfAWithdrawnThirdPartyEndsWhetherOrNotItsCaIsRetired() {
+        PresentedCertificates foreign = new PresentedCertificates(List.of(leaf(other), other.certificate()));
+        assertThat(certificates.keeps(foreign, true)).isFalse();
+
+        retire(other.certificate().getPublicKey());
+
+        assertThat(certificates.keeps(foreign, true)).isFalse();
+    }
+
     private Clock clock() {
         return new Clock() {
             @Override

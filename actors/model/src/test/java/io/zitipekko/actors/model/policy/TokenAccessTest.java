@@ -1,0 +1,102 @@
+package io.zitipekko.actors.model.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Revocation;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.id.ApiSessionId;
+import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.RevocationId;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Revocations;
+import io.zitipekko.actors.model.writer.InMemoryModel;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class TokenAccessTest {
+    private static final Instant LOGIN = Instant.parse("2026-11-22T10:00:00Z");
+    private static final IdentityId ALICE = new IdentityId("alice");
+    private static final TokenAccess ACCESS =
+            new TokenAccess(List.of("token"), new ApiSessionId("session"), ALICE, List.of("certificate", ""), LOGIN);
+
+    private final InMemoryModel model = InMemoryModel.create();
+
+    @ParameterizedTest
+    @CsvSource({
+        "JTI, token, true",
+        "API_SESSION, session, true",
+        "IDENTITY, alice, true",
+        "CREDENTIAL, certificate, true",
+        "IDENTITY, bob, false",
+        "JTI, alice, false"
+    })
+    void itEndsWithEachOfItsOwnParts(Revocation.Type type, String id, boolean ends) {
+        revoke(type, id, null);
+
+        assertThat(ACCESS.lost(model.view()).isPresent()).isEqualTo(ends);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, true", "0, false", "999, false"})
+    void aLoginOutlivesOnlyARevocationOfAnEarlierSecond(long millisAfterTheLogin, boolean stands) {
+        revoke(Revocation.Type.IDENTITY, "alice", LOGIN.plusMillis(millisAfterTheLogin));
+
+        assertThat(ACCESS.stands(model.view())).isEqualTo(stands);
+    }
+
+    @Test
+    void aRevocationByAClockThatWasAheadSparesALoginThatKnewIt() {
+        revoke(Revocation.Type.IDENTITY, "alice", LOGIN.plusSeconds(7200));
+        ApiSessionId later = EarlierRevocations.newSession(model.view(), Stream.of("alice"), LOGIN);
+
+        assertThat(new TokenAccess(List.of(), later, ALICE, List.of(), LOGIN).stands(model.view()))
+                .isTrue();
+    }
+
+    @Test
+    void aStricterPolicyEndsItBeforeTheIdentityHasItsOwnRevocation() {
+        commit(Samples.put(Samples.identity("alice")));
+
+        revoke(Revocation.Type.CREDENTIAL, AuthPolicies.DEFAULT.value(), LOGIN);
+
+        assertThat(ACCESS.stands(model.view())).isFalse();
+    }
+
+    @Test
+    void itNamesEachRevocationThatMustCloseItsCircuits() {
+        assertThat(ACCESS.endedBy())
+                .map(EntityId::value)
+                .containsExactlyInAnyOrder("token", "session", "alice", "certificate");
+    }
+
+    @Test
+    void itAdmitsOnlyWhatAPolicyAllows() {
+        commit(
+                Samples.put(Samples.identity("alice")),
+                Samples.put(Samples.service("db")),
+                Samples.put(Samples.servicePolicy(
+                        "p", PolicyType.DIAL, Semantic.ANY_OF, List.of("@alice"), List.of("@db"))));
+
+        assertThat(Stream.of(PolicyType.values())
+                        .filter(type -> ACCESS.admits(model.view(), ALICE, new ServiceId("db"), type, LOGIN)))
+                .containsExactly(PolicyType.DIAL);
+    }
+
+    private void revoke(Revocation.Type type, String id, Instant issuedBefore) {
+        commit(Samples.put(
+                Revocations.TYPE, new Revocation(new RevocationId(id), Samples.META, type, null, issuedBefore)));
+    }
+
+    private void commit(Change... changes) {
+        model.propose(Samples.proposal(changes)).toCompletableFuture().join();
+    }
+}
