@@ -552,5 +552,31 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- Writes the class path of each module's tests, with PIT on it, for .ci/mutation. -->
+      <id>mutation</id>
+      <!-- PIT's own libraries need not converge with the product's. -->
+      <properties><pitest.version>1.30.2</pitest.version><pitest.junit5.version>1.2.3</pitest.junit5.version><enforcer.skip>true</enforcer.skip></properties>
+      <dependencies>
+        <dependency><groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>${pitest.version}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>${pitest.junit5.version}</version><scope>test</scope></dependency>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mutation</id>
+                <phase>test-compile</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration><outputFile>${project.build.directory}/mutation.classpath</outputFile></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
