@@ -325,6 +325,7 @@
             <!-- The quick tests mostly wait for sockets and timers, so more of them run than there are cores. One JVM for all of them loads and compiles the
             product once. -->
             <forkCount>1</forkCount>
+            <excludedGroups>${test.excluded}</excludedGroups>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.parallel.mode.classes.default=concurrent
@@ -451,7 +452,7 @@
             <endWithNewline/>
           </java>
         </configuration>
-        <executions><execution><id>format</id><phase>verify</phase><goals><goal>check</goal></goals></execution></executions>
+        <executions><execution><id>format</id><phase>${slow.phase}</phase><goals><goal>check</goal></goals></execution></executions>
       </plugin>
       <plugin>
         <!-- Published POMs have the version itself in place of its name, and need no parent. -->
@@ -476,9 +477,9 @@
 
   <profiles>
     <profile>
-      <!-- A first verdict: no Error Prone, no fuzz seeds, and of the ITs only the tests with the tag 'smoke'. -->
+      <!-- A first verdict: no Error Prone, format check or fuzz seeds, no test with the tag 'volume', and of the ITs only those with the tag 'smoke'. -->
       <id>quick</id>
-      <properties><slow.phase>none</slow.phase><test.included>smoke</test.included></properties>
+      <properties><slow.phase>none</slow.phase><test.included>smoke</test.included><test.excluded>nightly,volume</test.excluded></properties>
     </profile>
     <profile>
       <!-- The libraries for applications, with sources and documentation: ./ziti-pekko package maven -->

@@ -3,6 +3,8 @@ package io.zitipekko.api.http;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import io.zitipekko.transport.tls.TlsPeer;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
@@ -23,7 +25,8 @@ public final class TestListener implements AutoCloseable {
     public static TestListener bind(
             ActorSystem<?> system, Function<TlsPeer, Flow<ByteString, ByteString, NotUsed>> handler) {
         CompletableFuture<Tcp.ServerBinding> bound = Tcp.get(system)
-                .bind("127.0.0.1", 0)
+                // Half-close, as in a node. A full close would reset a client that still sends.
+                .bind("127.0.0.1", 0, 100, List.of(), true, Optional.empty())
                 .to(Sink.foreach(connection -> connection.handleWith(
                         handler.apply(new TlsPeer(
                                 connection.remoteAddress(), connection.localAddress(), "", PresentedCertificates.NONE)),

@@ -24,13 +24,12 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 
 /**
- * An OpenID provider on loopback, with an issuer for each path. It publishes its {@link #keys}, and its {@link #logins} let
+ * An OpenID provider on loopback, with an issuer for each first segment of a path. It publishes its {@link #keys}, and its {@link #logins} let
  * a browser or a device in without a form.
  */
 public final class FakeProvider implements AutoCloseable {
     public static final String AUDIENCE = "ziti";
 
-    private static final String DISCOVERY = "/.well-known/openid-configuration";
     private static final AtomicInteger PROVIDERS = new AtomicInteger();
 
     public final SigningKeys keys = new SigningKeys();
@@ -134,7 +133,7 @@ public final class FakeProvider implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         switch (path.substring(path.lastIndexOf('/'))) {
-            case "/openid-configuration" -> reply(exchange, discovery(path.replace(DISCOVERY, "")));
+            case "/openid-configuration" -> reply(exchange, discovery(path));
             case "/keys" -> reply(exchange, new Answer(200, new JWKSet(keys.all()).toJSONObject()));
             case "/auth" -> reply(exchange, logins.authorize(exchange));
             case "/device" -> reply(exchange, logins.deviceCode());
@@ -144,13 +143,14 @@ public final class FakeProvider implements AutoCloseable {
     }
 
     private Answer discovery(String path) {
-        String base = issuer(path.substring(1));
+        // Authentik's issuers have three segments, and end with a slash.
+        String issuer = issuer(path.replaceFirst("^/(application/o/[^/]*/|[^/]*).*", "$1"));
+        String base = issuer.replaceFirst("/$", "");
         return new Answer(
                 200,
                 Map.of(
-                        // Authentik's issuers end with a slash.
                         "issuer",
-                        path.startsWith("/application/o/") ? base + "/" : base,
+                        issuer,
                         "jwks_uri",
                         base + "/keys",
                         "authorization_endpoint",

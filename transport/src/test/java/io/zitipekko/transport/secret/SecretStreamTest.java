@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -148,6 +149,7 @@ class SecretStreamTest {
     /** The size counts reserved memory, so that the growth of the heap does not change it. */
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("volume")
     void longMessagesLeaveNoNativeMemoryBehind() throws IOException {
         SessionKeys[] keys = keys();
         SecretStream.Encryptor encryptor = new SecretStream.Encryptor(keys[0]);

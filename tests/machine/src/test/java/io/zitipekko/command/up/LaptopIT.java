@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,7 +165,6 @@ final class LaptopIT {
 
     @Test
     @Order(1)
-    @Tag("smoke")
     void execAndSocksUseTheIdentityOfUp() {
         String job = "exec 3<>/dev/tcp/db.ziti/7000; echo echoed >&3; head -n 1 <&3; echo keys: $(ls " + folder
                 + "/up/identities).";

@@ -38,7 +38,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -163,7 +162,6 @@ final class KilledLeaderIT {
     }
 
     @Test
-    @Tag("smoke")
     void changesLogInsAndDialsGoOnWithoutTheLeaderAndItFollowsAfterItsRestart() {
         String leader = leader();
         int killed = IntStream.range(0, CONTROLLERS)

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -254,6 +256,7 @@ final class RecipesIT {
 
     @Test
     @Order(3)
+    @Tag("smoke")
     void aNewlyGrownClusterSurvivesItsFirstServer() throws IOException, InterruptedException {
         String password = Files.readString(home(1).resolve("admin-password")).strip();
         run("login", "127.0.0.1:" + PORT, "-u", "admin", "-p", password, "-y", "-i", "remote");

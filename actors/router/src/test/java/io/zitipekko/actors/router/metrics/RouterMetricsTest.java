@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The figures of a router with one circuit between two of its own connections. */
@@ -236,6 +237,7 @@ final class RouterMetricsTest {
     }
 
     @Test
+    @Tag("volume")
     void theUsageOfManyCircuitsNeedsLittleMemoryWithoutControllers() {
         TrafficReader.Place client = new TrafficReader.Place(Forward.Kind.START, CLIENT);
         TrafficReader.Place host = new TrafficReader.Place(Forward.Kind.END, HOST);

@@ -32,6 +32,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -141,6 +142,7 @@ final class DataModelSubscriptionTest {
     }
 
     @Test
+    @Tag("volume")
     void dropsChangesThatASlowRouterCannotHoldAndCatchesUp() throws Exception {
         String id = subscribed(1);
         part(id, 0, identity("a").setEndIndex(1).setTimelineId("line"));
