@@ -4,6 +4,8 @@
   <parent><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests</artifactId><version>${revision}</version></parent>
   <artifactId>ziti-pekko-tests-machine</artifactId>
   <name>ziti-pekko tests: namespaces, processes and PKCS #11 tokens</name>
+  <!-- A single JVM would get all classes at once, and overlap them. -->
+  <properties><test.jvms>2</test.jvms></properties>
   <dependencies>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tests-support</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-model</artifactId><type>test-jar</type><scope>test</scope></dependency>

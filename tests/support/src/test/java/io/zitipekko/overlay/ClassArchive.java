@@ -79,8 +79,10 @@ final class ClassArchive {
                 FileLock unused = channel.lock()) {
             if (Files.notExists(archive)) {
                 try (Stream<Path> earlier = Files.list(FOLDER)) {
-                    earlier.filter(file -> file.toString().endsWith(".jsa"))
-                            .forEach(file -> file.toFile().delete());
+                    for (Path file : earlier.filter(each -> each.toString().endsWith(".jsa"))
+                            .toList()) {
+                        Files.delete(file);
+                    }
                 }
                 train(jvm, jars, archive);
             }

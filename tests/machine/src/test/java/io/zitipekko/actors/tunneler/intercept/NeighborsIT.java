@@ -14,11 +14,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The tunneler beside the rules of other programs. {@link NeighborProgramsIT} runs the programs themselves. */
-@Execution(ExecutionMode.CONCURRENT)
 final class NeighborsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String TAILSCALE =

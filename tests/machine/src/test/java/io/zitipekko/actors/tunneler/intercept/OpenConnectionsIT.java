@@ -11,11 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** No packet of an open connection leaves the machine. */
-@Execution(ExecutionMode.CONCURRENT)
 final class OpenConnectionsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

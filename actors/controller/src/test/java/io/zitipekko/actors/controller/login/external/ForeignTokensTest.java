@@ -31,6 +31,8 @@ import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.actors.token.InvalidTokenException;
 import io.zitipekko.actors.token.InvalidTokenException.Reason;
+import io.zitipekko.provider.FakeProvider;
+import io.zitipekko.provider.SigningKeys;
 import io.zitipekko.transport.identity.pem.Pem;
 import io.zitipekko.transport.pki.CertificateAuthority;
 import io.zitipekko.transport.pki.CertificateSubject;
@@ -78,10 +80,10 @@ final class ForeignTokensTest {
     private final ExternalTokens tokens = new ExternalTokens(
             model,
             kid -> Optional.of(KEYS.getPublic()).filter(key -> keysOfControllers.contains(kid.hex())),
-            IdentityProvider.LOOPBACK,
+            LoopbackKeys.LOOPBACK,
             DIRECT,
             () -> NOW);
-    private final JobTokens jobs = new JobTokens(IdentityProvider.LOOPBACK, DIRECT, DIRECT, () -> NOW);
+    private final JobTokens jobs = new JobTokens(LoopbackKeys.LOOPBACK, DIRECT, DIRECT, () -> NOW);
 
     @BeforeEach
     void aSignerAndAnIdentity() {
@@ -97,8 +99,8 @@ final class ForeignTokensTest {
                 Arguments.of("no exp", token(c -> c.expirationTime(null))),
                 Arguments.of("expired", token(c -> c.expirationTime(Date.from(NOW)))),
                 Arguments.of("not valid before", token(c -> c.notBeforeTime(Date.from(NOW.plusSeconds(31))))),
-                Arguments.of("no kid", IdentityProvider.sign(KEY, null, claims().build())),
-                Arguments.of("key 'other'", IdentityProvider.sign(KEY, "other", claims().build())),
+                Arguments.of("no kid", SigningKeys.sign(KEY, null, claims().build())),
+                Arguments.of("key 'other'", SigningKeys.sign(KEY, "other", claims().build())),
                 Arguments.of(
                         "signature",
                         good.substring(0, good.lastIndexOf('.')) + other.substring(other.lastIndexOf('.'))),
@@ -149,7 +151,7 @@ final class ForeignTokensTest {
     @Test
     void aSignerCannotUseTheKeyIdOfAController() {
         commit(Samples.replace(ExternalJwtSigners.TYPE, SIGNER, SIGNER.withKid("ab".repeat(20))));
-        String token = IdentityProvider.sign(KEY, "ab".repeat(20), claims().build());
+        String token = SigningKeys.sign(KEY, "ab".repeat(20), claims().build());
         get(tokens.verify(token));
 
         keysOfControllers.add("ab".repeat(20));
@@ -212,8 +214,8 @@ final class ForeignTokensTest {
 
     @Test
     void anSsoTokenLogsInOnlyAnAdministratorAndIsNoSecondFactor() {
-        try (IdentityProvider issuer = new IdentityProvider()) {
-            issuer.newEcKey("ec");
+        try (FakeProvider issuer = new FakeProvider()) {
+            issuer.keys.addEc("ec");
             Discovery found = get(tokens.discover(issuer.issuer()));
             SsoProvider provider = SampleProviders.named("sso")
                     .withIssuer(issuer.issuer())
@@ -277,7 +279,7 @@ final class ForeignTokensTest {
     }
 
     private static String token(UnaryOperator<JWTClaimsSet.Builder> change) {
-        return IdentityProvider.sign(KEY, "key", change.apply(claims()).build());
+        return SigningKeys.sign(KEY, "key", change.apply(claims()).build());
     }
 
     private static <T> T get(CompletionStage<T> stage) {
