@@ -18,6 +18,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import java.time.Instant;
 import java.util.HashMap;
@@ -131,10 +132,11 @@ public final class AutoVerification {
                         : authenticators.stream().anyMatch(each -> !OwnEnds.has(view, each.id())));
     }
 
-    /** Such a signer's token names the identity by its id. */
+    /** Such a signer's token names the identity by its id. That of an SSO provider names none. */
     private boolean hasSigner(Identity identity) {
         return view.all(ExternalJwtSigners.TYPE).stream()
                 .filter(signer -> signer.enabled() && !signer.useExternalId())
+                .filter(signer -> SsoProviders.ofSigner(view, signer.id()).isEmpty())
                 .anyMatch(signer -> view.get(AuthPolicies.TYPE, identity.authPolicyId())
                         .filter(policy -> policy.extJwt().admits(signer.id()))
                         .isPresent());

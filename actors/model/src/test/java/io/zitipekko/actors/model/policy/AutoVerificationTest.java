@@ -3,6 +3,7 @@ package io.zitipekko.actors.model.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.SampleProviders;
 import io.zitipekko.actors.model.Samples;
 import io.zitipekko.actors.model.entity.AuthPolicy;
 import io.zitipekko.actors.model.entity.Authenticator;
@@ -23,6 +24,7 @@ import io.zitipekko.actors.model.type.ConfigTypes;
 import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.ExternalJwtSigners;
 import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import io.zitipekko.transport.verified.Verification;
@@ -181,6 +183,16 @@ final class AutoVerificationTest {
                 .isFalse();
         assertThat(AutoVerification.binds(model.view(), tagged(Map.of()), office.id()))
                 .isFalse();
+    }
+
+    @Test
+    void anSsoProviderDoesNotLetAnInvitedIdentityLiftIt() {
+        change(
+                Samples.put(Samples.identity("invited")),
+                Samples.put(SsoProviders.TYPE, SampleProviders.named("company")));
+        assertThat(model.view().all(ExternalJwtSigners.TYPE)).hasSize(1);
+
+        assertThat(lifters()).isEmpty();
     }
 
     @Test
