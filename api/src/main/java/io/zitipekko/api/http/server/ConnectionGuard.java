@@ -27,12 +27,14 @@ import org.apache.pekko.util.ByteString;
  * <p><b>Back-pressures when</b> the output of the same direction does.
  *
  * <p><b>Completes when</b> the connection is idle for too long, or when the answers have ended and the peer closes. It waits one second at most
- * and drops all data that arrives meanwhile.
+ * and drops the data that arrives meanwhile, up to 16 MiB.
  *
  * <p><b>Fails when</b> a request's headers do not arrive in time or are too long, or when a request, an answer or a websocket makes no progress.
  */
 final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
     private static final Duration LINGER = Duration.ofSeconds(1);
+    /** Enough for a client that sends a somewhat too large body before it reads the refusal. */
+    private static final int MOST_DROPPED = 16 << 20;
     /**
      * The longest time without a byte on a websocket, and while a client reads an answer. The server sends a ping three times as often.
      */
@@ -114,6 +116,8 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
         /** Time at which the answers ended; 0 while more may follow. */
         private long endedAt;
 
+        private long dropped;
+
         Logic() {
             super(shape);
             setHandler(received, new AbstractInHandler() {
@@ -177,7 +181,12 @@ final class ConnectionGuard extends GraphStage<BidiShape<ByteString, ByteString,
         private void onReceived(ByteString bytes) {
             lastByte = System.nanoTime();
             if (endedAt != 0 || isClosed(requests)) {
-                considerPull();
+                dropped += bytes.size();
+                if (endedAt != 0 && dropped > MOST_DROPPED) {
+                    completeStage();
+                } else {
+                    considerPull();
+                }
                 return;
             }
             forgetCompleteHead();
