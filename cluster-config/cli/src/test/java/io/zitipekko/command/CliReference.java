@@ -65,7 +65,8 @@ final class CliReference {
         }
         page.append(text(command.usageMessage().description()));
         if (command.usageMessage().footer().length > 0) {
-            page.append(" ").append(text(command.usageMessage().footer()));
+            String[] footer = String.join(" ", command.usageMessage().footer()).split("%nExample:%n +", 2);
+            page.append(" ").append(footer.length == 2 ? "Example: `" + footer[1] + "`" : text(footer));
         }
         if (command.aliases().length > 0) {
             page.append(" Alias: ")

@@ -166,7 +166,7 @@ public final class Explanation {
         }
         if (ConnectionFailure.ofOne(t) == ConnectionFailure.TIMED_OUT
                 || t instanceof ConnectException && message.contains("timed out")) {
-            return "it did not respond in time: is the address right, and does the firewall allow the connection?";
+            return "it did not respond in time: check the address, the firewall, and whether the server is overloaded";
         }
         if (t instanceof NoRouteToHostException
                 || message.equals("Network is unreachable")

@@ -106,7 +106,10 @@ final class OtherControllers {
             }
             String reason = Explanation.of(Cause.of(failure));
             if (!reason.equals(refusals.put(asked, reason))) {
-                LOG.info("the controller at {} has not added this one yet: {}", asked.hostAndPort(), reason);
+                LOG.info(
+                        "waiting for quorum, or to be added to the cluster; the controller at {}: {}",
+                        asked.hostAndPort(),
+                        reason);
             }
             CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(() -> join(over, asking, next + 1));

@@ -15,6 +15,7 @@ import io.zitipekko.node.agent.AgentSocket;
 import io.zitipekko.node.cluster.MemberCall;
 import io.zitipekko.node.cluster.MemberEndpoint;
 import io.zitipekko.node.cluster.MemberHello;
+import io.zitipekko.overlay.Jvm;
 import io.zitipekko.transport.address.FreePorts;
 import io.zitipekko.transport.address.TransportAddress;
 import io.zitipekko.transport.provider.NativeCryptography;
@@ -64,7 +65,7 @@ class JoiningAgainIT {
                         ListenerLimits.DEFAULT)
                 .toCompletableFuture()
                 .join();
-        try (NodeProcesses processes = new NodeProcesses(folder.resolve("logs"), NodeProcesses.ownProgram())) {
+        try (NodeProcesses processes = new NodeProcesses(folder.resolve("logs"), Jvm.program())) {
             processes.start(NEW, "controller", "run", home.controllerFile(1).toString());
             Awaitility.await().atMost(PATIENCE).until(() -> AgentFolder.running(processes.pid(NEW))
                     .isPresent());

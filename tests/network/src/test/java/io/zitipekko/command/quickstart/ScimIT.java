@@ -10,7 +10,6 @@ import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.node.LocalSystem;
 import io.zitipekko.overlay.Commands;
-import io.zitipekko.overlay.Jvm;
 import io.zitipekko.overlay.MiniOverlay;
 import io.zitipekko.overlay.OverlayCircuit;
 import io.zitipekko.overlay.ScimClient;
@@ -70,7 +69,7 @@ final class ScimIT {
         home = new NetworkHome(folder.resolve("network"), port, 1, port, CONTROLLERS);
         home.prepare();
         LocalNetwork api = new LocalNetwork(home);
-        network = new ClusteredNetwork(api, Jvm.program());
+        network = new ClusteredNetwork(api);
         network.startNew("admin", PASSWORD);
         api.login("admin", PASSWORD);
         api.enrollRouter(0);

@@ -167,7 +167,7 @@ public record SavedLogin(
             throw new CommandFailure(
                     cause instanceof IOException
                             ? "cannot reach the controller at " + url + ": " + Explanation.of(cause)
-                                    + ": is the server running?"
+                                    + ". Is the server running?"
                             : "cannot log in with " + keys.identity() + ": " + Explanation.of(cause),
                     e);
         }
