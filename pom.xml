@@ -117,7 +117,7 @@
     <test.patience>25</test.patience>
     <test.jvms>1</test.jvms>
     <!-- Code that runs for seconds costs least with the first compiler alone, and with bytecode that is not verified again. The packages' checks verify it. -->
-    <test.jvm.options>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djna.nosys=true</test.jvm.options>
+    <test.jvm.options>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djna.nosys=true</test.jvm.options>
     <test.included/>
     <test.excluded>nightly</test.excluded>
     <!-- The phase 'none' turns steps off: what -Pquick leaves out, and what only distributions need. -->
@@ -372,7 +372,7 @@
           <compilerArgs><arg>-XDstringConcat=inline</arg></compilerArgs>
         </configuration>
         <!-- Error Prone takes four times as long as the compiler. So it runs in 'mvn verify' only, and with classes of its own, so that an earlier build
-             cannot make it skip a file. Each run loads it anew, so tests/static checks most modules in one. The goal 'compile' would publish these classes in place of the jar. -->
+             cannot make it skip a file. Each run loads it anew, so the two modules tests/static* check most modules together. The goal 'compile' would publish these classes in place of the jar. -->
         <executions>
           <execution>
             <id>checked-main</id>

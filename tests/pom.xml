@@ -5,16 +5,18 @@
   <artifactId>ziti-pekko-tests</artifactId>
   <name>ziti-pekko tests: whole networks, machines and other people's software</name>
   <packaging>pom</packaging>
+  <!-- Maven begins them in this order. What has only one thread comes early, and what is short comes last. -->
   <modules>
     <module>provider</module>
     <module>java-sdk-driver</module>
     <module>sdk</module>
+    <module>static-actors</module>
     <module>support</module>
     <module>network</module>
     <module>machine</module>
+    <module>static</module>
     <module>interop</module>
     <module>spring</module>
-    <module>static</module>
     <module>fuzz</module>
   </modules>
   <properties>

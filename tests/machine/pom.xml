@@ -12,6 +12,5 @@
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-fleet</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-controller</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.zitipekko</groupId><artifactId>ziti-pekko-tunneler</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary}</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -21,14 +21,7 @@
             <id>checked-main</id>
             <configuration>
               <compileSourceRoots>
-                <root>${project.basedir}/../../transport/src/main/java</root>
-                <root>${project.basedir}/../../actors/model/src/main/java</root>
-                <root>${project.basedir}/../../actors/fleet/src/main/java</root>
-                <root>${project.basedir}/../../actors/controller/src/main/java</root>
-                <root>${project.basedir}/../../actors/tunneler/src/main/java</root>
-                <root>${project.basedir}/../../actors/router/src/main/java</root>
                 <root>${project.basedir}/../../api/src/main/java</root>
-                <root>${project.basedir}/../../sdk/src/main/java</root>
                 <root>${project.basedir}/../../cluster-config/node/src/main/java</root>
                 <root>${project.basedir}/../../cluster-config/cli/src/main/java</root>
               </compileSourceRoots>

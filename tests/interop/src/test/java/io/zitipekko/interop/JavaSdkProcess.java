@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** A JVM of its own with OpenZiti's Java SDK as its authors ship it, running the driver of {@code tests/java-sdk-driver}. */
@@ -44,6 +45,10 @@ final class JavaSdkProcess implements AutoCloseable {
                 "-cp",
                 DRIVER.resolve("classes") + File.pathSeparator + DRIVER.resolve("sdk") + File.separator + "*",
                 "io.zitipekko.interop.driver.JavaSdkDriver"));
+        // The second compiler pays off only for a host, and for a client with ten megabytes or more.
+        if (!command[0].equals("host") && Stream.of(command).noneMatch(word -> word.matches("\\d{8,}"))) {
+            line.add(1, "-XX:TieredStopAtLevel=1");
+        }
         line.addAll(List.of(command));
         try {
             JavaSdkProcess started = new JavaSdkProcess(

@@ -43,6 +43,13 @@ public final class Jvm {
                     "-XX:+UseSerialGC",
                     "-XX:-UsePerfData",
                     "-Xlog:cds*=off",
+                    // Where the system has no huge pages, the JVM shall say nothing.
+                    "-XX:+IgnoreUnrecognizedVMOptions",
+                    "-XX:+UseTransparentHugePages",
+                    "-XX:-PrintWarnings",
+                    "-Xlog:pagesize=off",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-BytecodeVerificationRemote",
                     "-Djna.nosys=true",
                     "-Djna.tmpdir=" + System.getProperty("java.io.tmpdir"),
                     "-Dpekko.fail-mixed-versions=off"));
