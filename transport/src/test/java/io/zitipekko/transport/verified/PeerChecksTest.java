@@ -76,7 +76,7 @@ final class PeerChecksTest {
     @Test
     void aRetirementVoidsTheAnswersAndThoseThatAreOnTheirWay() {
         nanos += PeerChecks.FRESH.toNanos();
-        check();
+        var unused = check();
 
         retirements.learn(new Retirements(List.of(), List.of("r1")));
 
@@ -88,7 +88,7 @@ final class PeerChecksTest {
     @Test
     void checksShareARequestUntilItTimesOutAfterTenSeconds() {
         nanos += PeerChecks.VALID.toNanos();
-        check();
+        var unused = check();
 
         nanos += Duration.ofSeconds(10).toNanos() - 1;
         assertThat(check())
@@ -105,7 +105,7 @@ final class PeerChecksTest {
     @Test
     void aConnectionThatNeedsNoProofWaitsOnlyTwoSecondsForAController() {
         nanos += PeerChecks.VALID.toNanos();
-        check();
+        var unused = check();
 
         nanos += Duration.ofSeconds(2).toNanos();
 

@@ -136,7 +136,8 @@ final class VerificationModesTest {
     @Test
     void aHostsRefusalAfterTheHandshakeReachesTheDialerAndClosesTheCircuit() {
         Dial dial = new Dial(REQUIRED);
-        dial.admit(REQUIRED).thenAccept(admitted -> ((Admission.Proved) admitted).refuse("the server is down"));
+        var unused =
+                dial.admit(REQUIRED).thenAccept(admitted -> ((Admission.Proved) admitted).refuse("the server is down"));
 
         assertRefusal(dial.finish(dial.ofHost.hello), "the host refused: the server is down");
         assertThat(dial.ofHost.closedFor).isEqualTo("the server is down");
@@ -214,7 +215,9 @@ final class VerificationModesTest {
         });
         CompletionStage<Admission> first = admit.get();
         Runnable beginFirst = waiting.remove();
-        IntStream.range(1, HostingEnd.MAX_HANDSHAKES).forEach(n -> admit.get());
+        IntStream.range(1, HostingEnd.MAX_HANDSHAKES).forEach(n -> {
+            var unused = admit.get();
+        });
         assertRefusal(admit.get(), "1024 handshakes in progress");
 
         waiting.clear();
@@ -297,7 +300,7 @@ final class VerificationModesTest {
 
         /** The dialer has seen no proof, and begins its stream. */
         CompletableFuture<Admission> dropAnswer(Verification ofTheHost) {
-            admit(ofTheHost);
+            var unused = admit(ofTheHost);
             finishWithoutProof();
             ofDialer.send(ByteString.fromArray(new byte[SecretStream.HEADER_BYTES]));
             return admission;
