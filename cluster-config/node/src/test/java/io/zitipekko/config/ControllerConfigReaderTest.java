@@ -371,7 +371,7 @@ final class ControllerConfigReaderTest {
     }
 
     @Test
-    void aBusyPeerHasTwentySecondsForEachStepUnlessTheFileSaysOtherwise() throws IOException {
+    void aPeerHasTwentySecondsForTlsAndFiveForItsHelloUnlessTheFileSaysOtherwise() throws IOException {
         String ctrl = "    advertiseAddress:";
 
         ControllerSettings usual = read(FULL).settings();
@@ -380,7 +380,7 @@ final class ControllerConfigReaderTest {
                 .settings();
 
         assertThat(usual.listenerLimits().handshakeTimeout()).hasSeconds(20);
-        assertThat(usual.controlChannels().helloTimeout()).hasSeconds(20);
+        assertThat(usual.controlChannels().helloTimeout()).hasSeconds(5);
         assertThat(strict.listenerLimits().handshakeTimeout()).hasSeconds(1);
         assertThat(strict.controlChannels().helloTimeout()).hasMillis(100);
     }

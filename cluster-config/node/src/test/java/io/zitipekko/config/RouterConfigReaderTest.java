@@ -220,7 +220,7 @@ final class RouterConfigReaderTest {
                     assertThat(options.connectTimeout()).isEqualTo(Duration.ofSeconds(5));
                     assertThat(options.helloTimeout()).isEqualTo(Duration.ofSeconds(20));
                 });
-        assertThat(usual.link().listeners().get(0).options().helloTimeout()).isEqualTo(Duration.ofSeconds(20));
+        assertThat(usual.link().listeners().get(0).options().helloTimeout()).isEqualTo(Duration.ofSeconds(5));
 
         ChannelOptions set = read(FULL.replace("split: false", "options: {connectTimeout: 9s}"))
                 .link()

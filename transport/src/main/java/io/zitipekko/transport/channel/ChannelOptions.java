@@ -3,7 +3,7 @@ package io.zitipekko.transport.channel;
 import java.time.Duration;
 
 /**
- * Limits and times of channels. The defaults are those of protocol/01, but with more time for the Hello.
+ * Limits and times of channels. The defaults are those of protocol/01, but with more time for a dial.
  *
  * @param helloTimeout time for the Hello and its Result, or for a whole dial
  * @param maxMessageBytes headers and body together; a longer message ends the connection
@@ -23,6 +23,9 @@ public record ChannelOptions(
         Duration connectTimeout) {
     /** A busy machine needs many seconds for it. So does a slow line with a full queue. */
     private static final Duration HELLO = Duration.ofSeconds(20);
+
+    /** As in OpenZiti. The peer's slow work, the TLS handshake, is done by then. */
+    private static final Duration AWAITED_HELLO = Duration.ofSeconds(5);
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
 
@@ -65,6 +68,11 @@ public record ChannelOptions(
                 helloTimeout, maxMessageBytes, laneBytes, closeUnresponsive, firstResponseGrace, startupDelay, CONNECT);
     }
 
+    /** These options with the time that a listener waits for the Hello. */
+    public ChannelOptions forListener() {
+        return withHelloTimeout(AWAITED_HELLO);
+    }
+
     /** These options with one time for the connection, TLS and the Hello together. */
     public ChannelOptions withHelloTimeout(Duration timeout) {
         return new ChannelOptions(
@@ -73,7 +81,7 @@ public record ChannelOptions(
 
     /** For a router's channels with SDKs. A small heap has a lower limit, so that a few connections cannot use it up. */
     public static final ChannelOptions EDGE_LISTENER = new ChannelOptions(
-            EDGE.helloTimeout,
+            AWAITED_HELLO,
             (int) Math.max(
                     16 << 20, Math.min(LONGEST_WRITE, Runtime.getRuntime().maxMemory() / 16)),
             EDGE.laneBytes,

@@ -35,7 +35,7 @@ public final class ChannelSection {
         return options.flatMap(ChannelSection::connectTimeout)
                 .filter(timeout -> timeout.compareTo(Duration.ZERO) > 0)
                 .map(ChannelOptions.CONTROL::withHelloTimeout)
-                .orElse(ChannelOptions.CONTROL);
+                .orElse(ChannelOptions.CONTROL.forListener());
     }
 
     private static Optional<Duration> connectTimeout(Section options) {

@@ -52,7 +52,7 @@ public final class LinkSection {
                     advertise,
                     s.text("bindInterface").orElseGet(() -> interfaceOf(bind.host())),
                     groups(s),
-                    linkOptions(s, ChannelOptions.LINK, unresponsive)));
+                    linkOptions(s, ChannelOptions.LINK.forListener(), unresponsive)));
         }
         List<RouterSettings.LinkDialer> dialers = new ArrayList<>();
         RouterSettings.LinkDialer d = RouterSettings.LinkDialer.DEFAULT;

@@ -100,7 +100,7 @@ public record ControllerSettings(
                 Optional.empty(),
                 HistorySettings.OFF,
                 ListenerLimits.DEFAULT,
-                ChannelOptions.CONTROL);
+                ChannelOptions.CONTROL.forListener());
     }
 
     /** The retired keys and routers, which limit every check of a certificate at this controller. */
