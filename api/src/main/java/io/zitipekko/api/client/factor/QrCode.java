@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.zip.CRC32;
 import java.util.zip.DeflaterOutputStream;
@@ -23,6 +24,9 @@ import java.util.zip.DeflaterOutputStream;
 public final class QrCode {
     private static final int FEWEST_PIXELS = 256;
     private static final int PIXELS_OF_A_DOT = 4;
+
+    /** Half of the usual margin, because a token nearly fills a terminal. */
+    private static final int UNSEEN_MARGIN = 2;
 
     private static final byte[] SIGNATURE = {(byte) 0x89, 'P', 'N', 'G', '\r', '\n', 0x1A, '\n'};
     /** One bit a pixel, shades of gray, and the only compression, filters and order of lines that are usual. */
@@ -75,19 +79,30 @@ public final class QrCode {
         return compressed.toByteArray();
     }
 
+    /** Each line of text has two rows of dots. It is dark on light in every terminal, because scanners need that. */
+    public static String forTerminal(String text) {
+        BitMatrix dots = dots(text, 0);
+        StringBuilder lines = new StringBuilder();
+        for (int y = UNSEEN_MARGIN; y < dots.getHeight() - UNSEEN_MARGIN; y += 2) {
+            lines.append("\u001B[30;107m");
+            for (int x = UNSEEN_MARGIN; x < dots.getWidth() - UNSEEN_MARGIN; x++) {
+                boolean lower = dots.get(x, y + 1);
+                lines.append(dots.get(x, y) ? lower ? '\u2588' : '\u2580' : lower ? '\u2584' : ' ');
+            }
+            lines.append("\u001B[0m\n");
+        }
+        return lines.toString();
+    }
+
+    /** A screen does not get dirty, so the least error correction does, and gives the largest dots. */
     private static BitMatrix dots(String text, int size) {
+        Map<EncodeHintType, Object> hints = new EnumMap<>(EncodeHintType.class);
+        hints.put(EncodeHintType.ERROR_CORRECTION, ErrorCorrectionLevel.L);
+        if (!StandardCharsets.US_ASCII.newEncoder().canEncode(text)) {
+            hints.put(EncodeHintType.CHARACTER_SET, "UTF-8");
+        }
         try {
-            return new QRCodeWriter()
-                    .encode(
-                            text,
-                            BarcodeFormat.QR_CODE,
-                            size,
-                            size,
-                            Map.of(
-                                    EncodeHintType.ERROR_CORRECTION,
-                                    ErrorCorrectionLevel.M,
-                                    EncodeHintType.CHARACTER_SET,
-                                    "UTF-8"));
+            return new QRCodeWriter().encode(text, BarcodeFormat.QR_CODE, size, size, hints);
         } catch (WriterException e) {
             throw new IllegalArgumentException(
                     "a string of " + text.length() + " characters does not fit in a QR code", e);
