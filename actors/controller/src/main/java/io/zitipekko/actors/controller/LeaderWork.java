@@ -68,6 +68,7 @@ public final class LeaderWork extends AbstractBehavior<LeaderWork.Command> {
                 "grants", ExpiryReaper.ofGrants(model, clock),
                 "spent-tokens", ExpiryReaper.ofSpentTokens(model, clock),
                 "requests", ExpiryReaper.ofRequests(model, clock),
+                "invitations", ExpiryReaper.ofInvitations(model, clock),
                 "orphans", OrphanReaper.create(model));
         system.systemActorOf(create(cluster, work), "ziti-leader-work", Props.empty());
     }

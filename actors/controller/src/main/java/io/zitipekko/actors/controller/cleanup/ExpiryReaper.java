@@ -9,6 +9,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.AccessRequests;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.JobIdentities;
+import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.trust.SpentTokens;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,6 +91,17 @@ public final class ExpiryReaper extends AbstractBehavior<ExpiryReaper.Command> {
                 (view, now) -> view.all(JobIdentities.TYPE).stream()
                         .filter(job -> !job.expiresAt().isAfter(now))
                         .map(job -> new Change.Delete(Identities.TYPE, job.id())));
+    }
+
+    /** Deletes the devices of providers' people whose invitation was not used in time. */
+    public static Behavior<Command> ofInvitations(Model model, InstantSource clock) {
+        return create(
+                model,
+                clock,
+                "unused invitations",
+                Proposal.Author.CONTROLLER,
+                Duration.ofMinutes(1),
+                DeviceInvitations::due);
     }
 
     /** Stores that pending access requests have expired, and later deletes them like the decided ones. */

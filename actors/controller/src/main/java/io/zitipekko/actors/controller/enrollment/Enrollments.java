@@ -2,7 +2,6 @@ package io.zitipekko.actors.controller.enrollment;
 
 import static io.zitipekko.actors.model.type.Enrollments.BY_TOKEN;
 import static io.zitipekko.actors.model.type.Enrollments.TYPE;
-import static io.zitipekko.actors.model.type.Enrollments.isForSsoDevice;
 
 import io.zitipekko.actors.controller.enrollment.EnrollmentException.Code;
 import io.zitipekko.actors.controller.enrollment.RouterCertificates.Requests;
@@ -30,6 +29,7 @@ import io.zitipekko.actors.model.id.RouterId;
 import io.zitipekko.actors.model.type.Authenticators;
 import io.zitipekko.actors.model.type.EdgeRouters;
 import io.zitipekko.actors.model.type.Orphans;
+import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
 import io.zitipekko.transport.identity.trust.PresentedCertificates;
 import java.time.Instant;
@@ -406,7 +406,8 @@ public final class Enrollments {
         }
         ModelView view = model.view();
         return view.find(TYPE, BY_TOKEN, token)
-                .filter(enrollment -> Orphans.stands(view, TYPE, enrollment) && !isForSsoDevice(enrollment, view))
+                .filter(enrollment ->
+                        Orphans.stands(view, TYPE, enrollment) && DeviceInvitations.admits(view, enrollment))
                 .orElseThrow(EnrollmentException::invalidToken);
     }
 

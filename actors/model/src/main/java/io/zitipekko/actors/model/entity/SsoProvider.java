@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param loginPeriodSeconds how long a login lasts
  * @param deviceCodes whether clients offer logins by device code
  * @param boundOnly whether devices, too, need a login that is bound to this network
+ * @param appsForbidden the opposite of {@link #allowsApps}, because providers that were stored without it allow them
  * @param authPolicyId that of new devices
  */
 @RecordBuilder
@@ -47,6 +48,7 @@ public record SsoProvider(
         long loginPeriodSeconds,
         boolean deviceCodes,
         boolean boundOnly,
+        boolean appsForbidden,
         AuthPolicyId authPolicyId)
         implements Entity, SsoProviderBuilder.With {
 
@@ -68,6 +70,11 @@ public record SsoProvider(
 
     /** The URLs from the issuer's discovery document. */
     public record Endpoints(String keys, String authorization, String token) {}
+
+    /** Whether its people may use OpenZiti's apps, which cannot prove themselves to a host. */
+    public boolean allowsApps() {
+        return !appsForbidden;
+    }
 
     public ExternalJwtSignerId signerId() {
         return new ExternalJwtSignerId(id.value());

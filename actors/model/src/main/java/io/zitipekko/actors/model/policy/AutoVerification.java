@@ -17,6 +17,7 @@ import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.ServicePolicies;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.people.Apps;
 import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.model.type.trust.OwnEnds;
@@ -126,10 +127,12 @@ public final class AutoVerification {
         return cause(id).isPresent();
     }
 
-    /** Empty for an identity that lifts nothing, such as one that is only invited, or that an administrator has disabled. */
+    /** Empty for an identity that lifts nothing, such as one that is only invited, disabled, or a forbidden app. */
     public Optional<Cause> cause(IdentityId id) {
         Identity identity = view.get(Identities.TYPE, id).orElse(null);
-        if (identity == null || identity.disabled(Instant.MAX)) {
+        if (identity == null
+                || identity.disabled(Instant.MAX)
+                || Apps.forbiddenBy(view, id).isPresent()) {
             return Optional.empty();
         }
         if (identity.type().equals(Identities.TYPE_ROUTER)) {
@@ -147,7 +150,7 @@ public final class AutoVerification {
                         || (authenticators.isEmpty() && !ofProvider && hasSigner(identity)))) {
             return Optional.of(Cause.LOGIN);
         }
-        return authenticators.stream().anyMatch(each -> isCertificate(each) && !OwnEnds.has(view, each.id()))
+        return Apps.isOne(view, id)
                 ? Optional.of(ofProvider ? Cause.SELF_ENROLLED : Cause.CERTIFICATE)
                 : Optional.empty();
     }

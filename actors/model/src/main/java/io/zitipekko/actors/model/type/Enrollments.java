@@ -8,8 +8,7 @@ import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.Reference;
 import io.zitipekko.actors.model.entity.Enrollment;
 import io.zitipekko.actors.model.id.EnrollmentId;
-import io.zitipekko.actors.model.id.IdentityId;
-import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.type.people.DeviceInvitations;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,19 +47,8 @@ public final class Enrollments {
 
     private Enrollments() {}
 
-    /** Only a login at its provider gives such a device a key. Release 0.3.0 has stored such enrollments: they do not work. */
-    public static boolean isForSsoDevice(Enrollment enrollment, Entities entities) {
-        IdentityId identity = enrollment.identityId();
-        return identity != null && LoginPeriods.provider(entities, identity).isPresent();
-    }
-
     private static void check(Enrollment enrollment, @Nullable Enrollment before, Entities entities) {
-        if (isForSsoDevice(enrollment, entities)) {
-            throw FieldRules.invalid(
-                    "identityId",
-                    enrollment.identityId(),
-                    "its owner logs in at a provider, and adds a device with 'up URL'");
-        }
+        DeviceInvitations.check(enrollment, before, entities);
         FieldRules.notBlank("token", enrollment.token());
         boolean forIdentity = IDENTITY_METHODS.contains(enrollment.method());
         if (!forIdentity && !ROUTER_METHODS.contains(enrollment.method())) {

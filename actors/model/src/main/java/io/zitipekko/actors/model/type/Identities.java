@@ -128,12 +128,17 @@ public final class Identities {
      * @param host the name that the machine claims; may be empty
      */
     public static String generatedName(String start, String host) {
-        String label = host.substring(0, Math.min(host.length(), MAX_HOST_LENGTH))
+        String label = hostLabel(host);
+        return start + (label.isEmpty() ? "" : "-" + label) + "-"
+                + HexFormat.of().toHexDigits(RANDOM.nextInt());
+    }
+
+    /** The first label of a claimed host name, with only the characters that a generated name may have. */
+    public static String hostLabel(String host) {
+        return host.substring(0, Math.min(host.length(), MAX_HOST_LENGTH))
                 .toLowerCase(Locale.ROOT)
                 .replaceFirst("(?s)\\..*", "")
                 .replaceAll("[^a-z0-9-]", "");
-        return start + (label.isEmpty() ? "" : "-" + label) + "-"
-                + HexFormat.of().toHexDigits(RANDOM.nextInt());
     }
 
     private static List<String> servicesNamed(Identity identity) {

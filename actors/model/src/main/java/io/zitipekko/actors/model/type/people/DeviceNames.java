@@ -106,7 +106,11 @@ public final class DeviceNames {
         Matcher rest = GENERATED.matcher(
                 name.startsWith(owner.name()) ? name.substring(owner.name().length()) : "");
         return rest.matches()
-                ? new Machine(rest.group(1) == null ? "" : rest.group(1), rest.group(2))
+                ? new Machine(
+                        rest.group(1) == null
+                                ? Identities.hostLabel(ReportedHost.of(device).name())
+                                : rest.group(1),
+                        rest.group(2))
                 : new Machine(name, "");
     }
 }

@@ -19,10 +19,13 @@ import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The entity type of devices, and what an identity takes from its person. OpenZiti has none. */
@@ -56,18 +59,19 @@ public final class Devices {
      */
     public static List<Change> create(
             Person person, IdentityId id, String host, AuthPolicyId policy, @Nullable Instant lastLogin, Instant now) {
-        Meta meta = Meta.created(now, Map.of());
+        return create(person, new Device(id, Meta.created(now, Map.of()), person.id(), lastLogin, null), host, policy);
+    }
+
+    static List<Change> create(Person person, Device device, String host, AuthPolicyId policy) {
         Identity identity = Identities.unconfigured(
-                        id,
-                        meta,
+                        device.id(),
+                        device.meta(),
                         Identities.generatedName(person.name(), host),
                         Identities.TYPE_DEFAULT,
                         Set.of(),
                         null)
                 .withAuthPolicyId(policy);
-        return List.of(
-                new Change.Put<>(Identities.TYPE, identity, null),
-                new Change.Put<>(TYPE, new Device(id, meta, person.id(), lastLogin, null), null));
+        return List.of(new Change.Put<>(Identities.TYPE, identity, null), new Change.Put<>(TYPE, device, null));
     }
 
     /** With the one of an administrator's logins. To show or count devices, use {@link #ends}. */
@@ -184,17 +188,29 @@ public final class Devices {
         @Override
         public void check(Device device, @Nullable Device before, Entities entities) {
             if (before != null) {
+                if (!Objects.equals(before.lastLogin(), device.lastLogin())) {
+                    Apps.forbiddenBy(entities, device.id()).ifPresent(provider -> {
+                        throw new ModelException(Kind.INVALID, Apps.refusal(provider), "provider", provider.name());
+                    });
+                }
                 return;
             }
             Person person = person(device, entities);
             if (person.blocked()) {
                 throw blocked(person, "no device can be added");
             }
-            if (isEnd(device, entities) && ends(entities, person.id()).size() >= MAX_PER_PERSON) {
+            if (device.invitation() != null) {
+                SsoProviders.of(entities, person)
+                        .ifPresent(provider -> DeviceInvitations.checkAllowed(provider, entities));
+            }
+            if (isEnd(device, entities)
+                    && ends(entities, person.id()).size()
+                                    - unusable(device, entities).size()
+                            >= MAX_PER_PERSON) {
                 throw new ModelException(
                         Kind.INVALID,
                         "person '" + person.name() + "' already has " + MAX_PER_PERSON
-                                + " devices, which is the limit: an administrator can remove one with 'edge delete identity'",
+                                + " devices, which is the limit: remove one in the portal, or with 'edge delete identity'",
                         "person",
                         person.name());
             }
@@ -213,7 +229,27 @@ public final class Devices {
 
         @Override
         public List<Change> onPut(Device device, @Nullable Device before, Entities entities) {
-            return before == null ? inStep(device, person(device, entities), entities) : List.of();
+            if (before != null) {
+                return List.of();
+            }
+            List<Change> changes = new ArrayList<>(inStep(device, person(device, entities), entities));
+            unusable(device, entities).stream()
+                    .limit(Math.max(0, ends(entities, device.personId()).size() - MAX_PER_PERSON))
+                    .forEach(old -> changes.add(new Change.Delete(Identities.TYPE, old.id())));
+            return changes;
+        }
+
+        /** The devices that make room for a new one at the limit: lapsed invitations, then those whose login ended first. */
+        private static List<Device> unusable(Device added, Entities entities) {
+            Instant now = added.meta().createdAt();
+            Function<Device, Instant> end = device -> DeviceInvitations.isLapsed(entities, device, now)
+                    ? Instant.MIN
+                    : LoginPeriods.end(entities, device.id()).orElse(Instant.MAX);
+            return ends(entities, added.personId()).stream()
+                    .filter(device -> !device.id().equals(added.id())
+                            && !end.apply(device).isAfter(now))
+                    .sorted(Comparator.comparing(end))
+                    .toList();
         }
 
         private static Person person(Device device, Entities entities) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class LoginPeriods {
     private LoginPeriods() {}
 
-    /** Empty for an identity that is no such device. */
+    /** Empty for an identity that is no such device. The period of a forbidden app has no length. */
     public static Optional<Instant> end(Entities entities, IdentityId identity) {
         return end(entities, identity, Instant.MAX);
     }
@@ -34,8 +34,8 @@ public final class LoginPeriods {
                 Objects.requireNonNullElse(device.lastLogin(), device.meta().createdAt());
         Instant start = last.isAfter(tokenLogin) ? tokenLogin : last;
         // Tokens have their times in whole seconds.
-        return provider(entities, identity)
-                .map(provider -> start.truncatedTo(ChronoUnit.SECONDS).plusSeconds(provider.loginPeriodSeconds()));
+        return provider(entities, identity).map(provider -> start.truncatedTo(ChronoUnit.SECONDS)
+                .plusSeconds(Apps.forbiddenBy(entities, identity).isPresent() ? 0 : provider.loginPeriodSeconds()));
     }
 
     public static boolean isOver(Entities entities, IdentityId identity, Instant now) {

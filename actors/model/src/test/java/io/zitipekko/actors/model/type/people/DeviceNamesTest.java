@@ -11,8 +11,11 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.writer.InMemoryModel;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DeviceNamesTest {
     private final InMemoryModel model = InMemoryModel.create();
@@ -57,6 +60,43 @@ class DeviceNamesTest {
         assertThat(shown(laptop)).isEqualTo("bob@example.com on bobs-laptop");
         assertThat(shown(nameless)).isEqualTo("bob@example.com on device " + suffix(nameless));
         assertThat(shown(renamed)).isEqualTo("bob@example.com on kiosk");
+    }
+
+    @Test
+    void aDeviceThatJoinedWithoutANameShowsTheHostNameOfItsLastLogin() {
+        Identity laptop = device(bob, "d1", "laptop");
+        Identity app = device(bob, "d2", "");
+        Identity poser = device(bob, "d3", "");
+        commit(
+                Samples.replace(Identities.TYPE, app, app.withEnvInfo(Map.of("hostname", "Bobs-Mac.local"))),
+                Samples.replace(Identities.TYPE, poser, poser.withEnvInfo(Map.of("hostname", "<laptop>\n"))));
+
+        assertThat(shown(app)).isEqualTo("bob@example.com on bobs-mac");
+        assertThat(shown(poser)).isEqualTo("bob@example.com on laptop " + suffix(poser));
+        assertThat(shown(laptop)).isEqualTo("bob@example.com on laptop " + suffix(laptop));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Windows_NT, 10.0.26100, Windows",
+        "MINGW32_NT-10.0, 10.0.26100, Windows",
+        "Linux, 6.1.0-18-amd64, Linux",
+        "Mac OS X, 15.2, macOS 15.2",
+        "iOS, 18.1, iOS 18.1",
+        "Android, '', Android",
+        "'', 5, ''"
+    })
+    void aSystemHasItsUsualName(String os, String release, String shown) {
+        Identity device = Samples.identity("d1").withEnvInfo(Map.of("os", os, "osRelease", release));
+
+        assertThat(ReportedHost.of(device)).isEqualTo(new ReportedHost("", shown));
+    }
+
+    @Test
+    void aReportedNameIsOneShortLine() {
+        Identity device = Samples.identity("d1").withEnvInfo(Map.of("hostname", "a\nb" + "c".repeat(99), "os", 7));
+
+        assertThat(ReportedHost.of(device)).isEqualTo(new ReportedHost("a?b" + "c".repeat(60), ""));
     }
 
     @Test

@@ -1,0 +1,251 @@
+package io.zitipekko.actors.model.type.people;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelException;
+import io.zitipekko.actors.model.Proposal;
+import io.zitipekko.actors.model.SampleProviders;
+import io.zitipekko.actors.model.Samples;
+import io.zitipekko.actors.model.entity.Authenticator;
+import io.zitipekko.actors.model.entity.Device;
+import io.zitipekko.actors.model.entity.Enrollment;
+import io.zitipekko.actors.model.entity.Entity;
+import io.zitipekko.actors.model.entity.Person;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.Semantic;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.policy.AutoVerification;
+import io.zitipekko.actors.model.policy.UnprovenDevices;
+import io.zitipekko.actors.model.type.AuthPolicies;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.type.Enrollments;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.trust.OwnEnds;
+import io.zitipekko.actors.model.writer.InMemoryModel;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class DeviceInvitationsTest {
+    private static final SsoProvider COMPANY = SampleProviders.named("company");
+    private static final Person ALICE = Samples.person("alice");
+    private static final Instant NOW = Samples.THEN.truncatedTo(ChronoUnit.SECONDS);
+    private static final IdentityId PHONE = new IdentityId("phone");
+    private static final Enrollment INVITATION = Samples.enrollment("for-phone", "phone", "secret");
+    private static final Service DB = Samples.service("db")
+            .withEncryptionRequired(true)
+            .withMeta(Entity.Meta.created(NOW, Map.of(Services.EXPOSED_TAG, "db")));
+
+    private final InMemoryModel model = InMemoryModel.create();
+
+    @BeforeEach
+    void aliceIsKnown() {
+        change(Samples.put(SsoProviders.TYPE, COMPANY), Samples.put(People.TYPE, ALICE), Samples.put(DB));
+    }
+
+    private void change(Change... changes) {
+        change(List.of(changes));
+    }
+
+    private void change(List<Change> changes) {
+        model.propose(new Proposal(changes, Proposal.Author.CONTROLLER))
+                .toCompletableFuture()
+                .join();
+    }
+
+    private void invite(Instant login) {
+        change(DeviceInvitations.create(model.view(), ALICE, INVITATION, "iPhone", login, NOW));
+    }
+
+    private void useInvitation() {
+        change(new Change.Delete(Enrollments.TYPE, INVITATION.id()), Samples.put(Samples.certificate("key", "phone")));
+    }
+
+    private void join(String id, Instant login, boolean own) {
+        Authenticator key = Samples.certificate("of-" + id, id);
+        change(Devices.create(ALICE, new IdentityId(id), id, AuthPolicies.DEFAULT, login, login));
+        change(Stream.concat(Stream.of(Samples.put(key)), OwnEnds.after(key, own, model.view()).stream())
+                .toList());
+    }
+
+    private void allowApps(boolean allowed) {
+        change(Samples.replace(
+                SsoProviders.TYPE, COMPANY.withAppsForbidden(allowed), COMPANY.withAppsForbidden(!allowed)));
+    }
+
+    private void allow(PolicyType type, String identities) {
+        change(Samples.put(
+                Samples.servicePolicy(type.name(), type, Semantic.ANY_OF, List.of(identities), List.of("@db"))));
+    }
+
+    private List<String> devices() {
+        return Devices.ends(model.view(), ALICE.id()).stream()
+                .map(device -> device.id().value())
+                .toList();
+    }
+
+    private Device stored(IdentityId id) {
+        return model.view().get(Devices.TYPE, id).orElseThrow();
+    }
+
+    private boolean isVerified() {
+        return new AutoVerification(model.view()).demandsProof(DB, PolicyType.DIAL, "");
+    }
+
+    @Test
+    void theLoginPeriodStartsAtThePersonsLogin() {
+        Instant login = NOW.minusSeconds(600);
+        invite(login);
+        assertThat(DeviceInvitations.admits(model.view(), INVITATION)).isTrue();
+        assertThat(DeviceInvitations.isInvited(model.view(), stored(PHONE))).isTrue();
+
+        useInvitation();
+
+        assertThat(DeviceInvitations.isInvited(model.view(), stored(PHONE))).isFalse();
+        assertThat(LoginPeriods.end(model.view(), PHONE)).contains(login.plus(SsoProviders.USUAL_PERIOD));
+    }
+
+    @Test
+    void anInvitationCanBeSignedAgainButNeitherExtendedNorReplaced() {
+        invite(NOW);
+        Enrollment signed = INVITATION.withJwt("again", NOW);
+        change(Samples.replace(Enrollments.TYPE, INVITATION, signed));
+
+        Enrollment longer = new Enrollment(
+                signed.id(), signed.meta(), "ott", "secret", NOW.plusSeconds(999), "jwt", PHONE, null, null, null);
+        for (Enrollment other : List.of(longer, Samples.enrollment("for-phone", "phone", "another"))) {
+            assertThatThrownBy(() -> change(Samples.replace(Enrollments.TYPE, signed, other)))
+                    .hasMessageContaining("logs in at a provider");
+        }
+        useInvitation();
+        assertThatThrownBy(() -> change(Samples.put(Samples.enrollment("second", "phone", "another"))))
+                .hasMessageContaining("logs in at a provider");
+    }
+
+    @Test
+    void anUnusedInvitationLiftsNothingAndGoesWhenItExpires() {
+        allow(PolicyType.DIAL, "#all");
+        join("laptop", NOW, true);
+        invite(NOW);
+        assertThat(isVerified()).isTrue();
+        assertThat(DeviceInvitations.due(model.view(), INVITATION.expiresAt().minusMillis(1)))
+                .isEmpty();
+
+        change(DeviceInvitations.due(model.view(), INVITATION.expiresAt()).toList());
+
+        assertThat(devices()).containsExactly("laptop");
+    }
+
+    @Test
+    void aDeviceThatEnrollsInTheLastMomentStays() {
+        invite(NOW);
+        List<Change> late = DeviceInvitations.due(model.view(), Instant.MAX).toList();
+        useInvitation();
+
+        assertThatThrownBy(() -> change(late)).hasCauseInstanceOf(ModelException.class);
+        assertThat(DeviceInvitations.due(model.view(), Instant.MAX)).isEmpty();
+        assertThat(devices()).containsExactly("phone");
+    }
+
+    @Test
+    void noInvitationWorksWhileAppsAreForbidden() {
+        allowApps(false);
+        assertThatThrownBy(() -> invite(NOW)).hasMessageContaining("'company' does not allow OpenZiti's apps");
+
+        allowApps(true);
+        invite(NOW);
+        allowApps(false);
+
+        assertThat(DeviceInvitations.admits(model.view(), INVITATION)).isFalse();
+    }
+
+    @Test
+    void anInvitationWaitsForTheUpgradeOfAllControllers() {
+        change(Samples.put(
+                Controllers.TYPE, Samples.controller("old").withVersion(CapabilityLevel.GRANTS.appendTo("0.3.0"))));
+
+        assertThatThrownBy(() -> invite(NOW)).hasMessageContaining("upgrade all controllers first");
+    }
+
+    @Test
+    void forbiddingAppsEndsTheirLoginsAndRestoresVerificationUntilTheyAreAllowedAgain() {
+        allow(PolicyType.DIAL, "#all");
+        join("laptop", NOW, true);
+        join("phone", NOW, false);
+        assertThat(isVerified()).isFalse();
+
+        allowApps(false);
+
+        assertThat(isVerified()).isTrue();
+        assertThat(LoginPeriods.isOver(model.view(), PHONE, NOW)).isTrue();
+        assertThat(LoginPeriods.isOver(model.view(), new IdentityId("laptop"), NOW))
+                .isFalse();
+        assertThatThrownBy(() -> change(Samples.replace(
+                        Devices.TYPE, stored(PHONE), stored(PHONE).withLastLogin(NOW.plusSeconds(1)))))
+                .hasMessageContaining("does not allow OpenZiti's apps");
+
+        allowApps(true);
+        assertThat(LoginPeriods.isOver(model.view(), PHONE, NOW)).isFalse();
+    }
+
+    @Test
+    void atTheLimitALapsedInvitationMakesRoomAndThenTheDeviceThatExpiredFirst() {
+        Instant later = NOW.plus(SsoProviders.USUAL_PERIOD).plusSeconds(2);
+        join("second", NOW.plusSeconds(2), true);
+        join("first", NOW.plusSeconds(1), true);
+        invite(NOW.plusSeconds(3));
+        for (int i = 3; i < Devices.MAX_PER_PERSON; i++) {
+            join("valid" + i, later, true);
+        }
+
+        for (String gone : List.of("phone", "first", "second")) {
+            assertThat(devices()).contains(gone);
+            join("after-" + gone, later, true);
+            assertThat(devices()).hasSize(Devices.MAX_PER_PERSON).doesNotContain(gone);
+        }
+        assertThatThrownBy(() -> join("more", later, true)).hasMessageContaining("already has 20 devices");
+    }
+
+    private Optional<String> warning() {
+        return new UnprovenDevices(model.view()).warning(ALICE.id(), DB);
+    }
+
+    @Test
+    void aGrantCannotWorkOnAnAppWhileAHostDemandsProof() {
+        join("laptop", NOW, true);
+        assertThat(warning()).isEmpty();
+
+        join("phone", NOW, false);
+        assertThat(warning().orElseThrow()).startsWith("A grant of db will not work on phone: ");
+        assertThat(new UnprovenDevices(model.view()).of(new IdentityId("laptop"), DB))
+                .isEmpty();
+        assertThat(new UnprovenDevices(model.view()).of(PHONE, DB.withEncryptionRequired(false)))
+                .isEmpty();
+
+        change(Samples.put(Samples.identity("host")));
+        allow(PolicyType.BIND, "@host");
+        assertThat(warning()).as("a host that is only invited").isPresent();
+
+        change(Samples.put(Samples.certificate("of-host", "host")));
+        assertThat(warning()).as("a host that is another program").isEmpty();
+    }
+
+    @Test
+    void aGrantWorksOnAnAppIfAPolicyHasLiftedVerification() {
+        join("phone", NOW, false);
+        change(Samples.put(Samples.identity("other")), Samples.put(Samples.certificate("of-other", "other")));
+        allow(PolicyType.DIAL, "@other");
+
+        assertThat(warning()).isEmpty();
+    }
+}
