@@ -2,8 +2,10 @@
 """Logs in at Keycloak or oidc-provider with Chromium: browser-login.py URL. It can serve as $BROWSER.
 
 LOGIN_USER names the user (default: alice). The login is over when the page shows LOGIN_UNTIL (default: the CLI's last page).
+With LOGIN_PICTURE, the browser is a phone. It then creates an invitation in the portal, and saves a screenshot in that file.
 """
 
+import base64
 import json
 import os
 import re
@@ -36,17 +38,16 @@ if (next && !text.includes(until) && !window.clicked) {
 return text;
 """
 FLAGS = ["--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--disable-background-networking", "--disable-component-update"]
+PHONE = {"deviceMetrics": {"width": 360, "height": 740, "pixelRatio": 3}, "userAgent": "Mozilla/5.0 (Linux; Android 15) Mobile"}
 
 
 def send(method: str, url: str, body: object = None) -> Any:
-    request = urllib.request.Request(url, json.dumps(body or {}).encode(), method=method)
+    request = urllib.request.Request(url, None if method == "GET" else json.dumps(body or {}).encode(), method=method)
     with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=120) as answer:
         return json.load(answer)["value"]
 
 
-def log_in(session: str, page: str) -> None:
-    until = os.environ.get("LOGIN_UNTIL", "Return to your terminal")
-    send("POST", f"{session}/url", {"url": page})
+def proceed(session: str, until: str) -> None:
     end = time.monotonic() + 120
     text = ""
     while until not in text:
@@ -59,18 +60,31 @@ def log_in(session: str, page: str) -> None:
             text = "(a page that is being replaced)"
 
 
+def photograph_invitation(session: str, picture: str) -> None:
+    send("POST", f"{session}/execute/sync", {"script": "document.querySelector('main .primary').click()", "args": []})
+    proceed(session, "It works once")
+    send("POST", f"{session}/execute/sync", {"script": "document.querySelector('.qr').scrollIntoView()", "args": []})
+    with open(picture, "wb") as file:
+        file.write(base64.b64decode(send("GET", f"{session}/screenshot")))
+
+
 def main() -> None:
+    picture = os.environ.get("LOGIN_PICTURE")
     with (
         tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as profile,
         subprocess.Popen(["chromedriver", "--port=0"], stdout=subprocess.PIPE, text=True) as driver,
     ):
         try:
             port = next(found[1] for line in driver.stdout or [] if (found := re.search(r"successfully on port (\d+)", line)))
-            wanted = {"acceptInsecureCerts": True, "goog:chromeOptions": {"args": [*FLAGS, f"--user-data-dir={profile}"]}}
+            options = {"args": [*FLAGS, f"--user-data-dir={profile}"], **({"mobileEmulation": PHONE} if picture else {})}
+            wanted = {"acceptInsecureCerts": True, "goog:chromeOptions": options}
             sessions = f"http://127.0.0.1:{port}/session"
             session = f"{sessions}/{send('POST', sessions, {'capabilities': {'alwaysMatch': wanted}})['sessionId']}"
             try:
-                log_in(session, sys.argv[1])
+                send("POST", f"{session}/url", {"url": sys.argv[1]})
+                proceed(session, os.environ.get("LOGIN_UNTIL", "Return to your terminal"))
+                if picture:
+                    photograph_invitation(session, picture)
             finally:
                 send("DELETE", session)
         finally:

@@ -121,6 +121,7 @@ install_tools() {
   compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || missing+=(postgresql)
   [ -x /usr/bin/time ] || missing+=(time)
   command -v chromedriver >/dev/null || missing+=(chromium chromium-driver)
+  command -v zbarimg >/dev/null || missing+=(zbar-tools)
   [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"
 }
 

@@ -7,7 +7,7 @@ const [issuer, certificate, key] = process.argv.slice(2);
 
 /** @type {import('oidc-provider').Configuration} */
 const configuration = {
-  clients: [{ client_id: 'ziti', token_endpoint_auth_method: 'none', redirect_uris: ['http://localhost:20314/auth/callback'] }],
+  clients: [{ client_id: 'ziti', token_endpoint_auth_method: 'none', redirect_uris: ['http://localhost:20314/auth/callback', 'https://net.example.com/dashboard/'] }],
   claims: { email: ['email', 'email_verified'], profile: ['name'], groups: ['groups'] },
   findAccount: (_, name) => ({
     accountId: name,

@@ -18,6 +18,7 @@ import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
 import io.zitipekko.api.http.caller.Access;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,9 +32,6 @@ public final class DashboardRoutes {
 
     /** The first segment of all its paths. */
     public static final String PATH = "dashboard";
-
-    /** The approvers' page, below {@link #PATH}. Its fragment is the id of the request to show. */
-    public static final String APPROVALS = "approvals";
 
     /** The data names entities of every type, so only administrators get it, read-only ones included. */
     private static final Access READ_ALL = Access.permission("diagnosis", Access.Action.READ);
@@ -64,11 +62,13 @@ public final class DashboardRoutes {
 
     /** @param unmeasured the latency that a link has until it is measured */
     public static ApiRoutes routes(ApiContext api, FabricDirectory fabric, Diagnosis diagnosis, Duration unmeasured) {
-        PageFiles files = new PageFiles();
-        return ApiRoutes.under("/" + PATH)
-                .open("GET", "", ApiHandler.direct(request -> files.answer(request, PageFiles.INDEX)))
-                .open("GET", APPROVALS, ApiHandler.direct(request -> files.answer(request, APPROVALS + ".html")))
-                .open("GET", "{file}", ApiHandler.direct(request -> files.answer(request, request.variable("file"))))
+        return PageFiles.under(PATH, DashboardRoutes.class)
+                // Old messages in Slack link here. The browser keeps the fragment, which names the request.
+                .open(
+                        "GET",
+                        "approvals",
+                        ApiHandler.direct(
+                                request -> new ApiResponse(302, "", new byte[0], Map.of("Location", "/portal/"))))
                 .get("data/{name}", READ_ALL, new DashboardRoutes(api, fabric, diagnosis, unmeasured)::data)
                 .build();
     }

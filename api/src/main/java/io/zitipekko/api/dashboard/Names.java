@@ -5,14 +5,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The first few of {@code total} texts. */
-record Names(List<String> first, int total) {
+public record Names(List<String> first, int total) {
     /** For a cell of a table. */
-    static final int FEW = 3;
+    public static final int FEW = 3;
 
     /** For the page of one entity. */
     static final int MANY = 50;
 
-    static Names of(Stream<String> names, int most) {
+    public static Names of(Stream<String> names, int most) {
         List<String> all = names.distinct().toList();
         return new Names(all.stream().limit(most).toList(), all.size());
     }

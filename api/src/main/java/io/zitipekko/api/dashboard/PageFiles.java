@@ -1,5 +1,7 @@
 package io.zitipekko.api.dashboard;
 
+import io.zitipekko.api.http.ApiHandler;
+import io.zitipekko.api.http.ApiRoutes;
 import io.zitipekko.api.http.RequestContext;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
@@ -10,9 +12,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The page's files, from this package's resources. Everybody may read them, because they say nothing about the network. */
-final class PageFiles {
-    static final String INDEX = "index.html";
+/** A page's files, from the resources of one package. Everybody may read them, because they say nothing about the network. */
+public final class PageFiles {
+    private static final String INDEX = "index.html";
 
     /** With Trusted Types and no policy, the browser refuses to parse any string as HTML. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
@@ -28,19 +30,33 @@ final class PageFiles {
 
     private final Map<String, ApiResponse> read = new ConcurrentHashMap<>();
 
-    ApiResponse answer(RequestContext request, String name) {
-        ApiResponse file = read.computeIfAbsent(name, PageFiles::read);
+    private final Class<?> beside;
+
+    private PageFiles(Class<?> beside) {
+        this.beside = beside;
+    }
+
+    /** The routes of the files in the package of this class. */
+    public static ApiRoutes.Builder under(String path, Class<?> beside) {
+        PageFiles files = new PageFiles(beside);
+        return ApiRoutes.under("/" + path)
+                .open("GET", "", ApiHandler.direct(request -> files.answer(request, INDEX)))
+                .open("GET", "{file}", ApiHandler.direct(request -> files.answer(request, request.variable("file"))));
+    }
+
+    private ApiResponse answer(RequestContext request, String name) {
+        ApiResponse file = read.computeIfAbsent(name, this::read);
         return request.headers("if-none-match").contains(file.headers().get("ETag"))
                 ? new ApiResponse(304, "", new byte[0], file.headers())
                 : file;
     }
 
-    private static ApiResponse read(String name) {
+    private ApiResponse read(String name) {
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         if (type == null || !name.matches("[a-z][a-z.]{0,60}")) {
             throw ApiErrors.notFound();
         }
-        try (InputStream in = PageFiles.class.getResourceAsStream(name)) {
+        try (InputStream in = beside.getResourceAsStream(name)) {
             if (in == null) {
                 throw ApiErrors.notFound();
             }

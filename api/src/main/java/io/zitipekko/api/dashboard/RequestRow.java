@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * An access request, for approvers and administrators alike. A missing text is empty.
  *
  * @param who would get the grant
- * @param device the person's device that asked
+ * @param device the person's device that asked; empty if they asked in the portal
  */
-record RequestRow(
+public record RequestRow(
         String id,
         Owner.Ref who,
         String device,
@@ -31,7 +31,7 @@ record RequestRow(
         String decidedBy,
         String comment) {
 
-    static RequestRow of(ModelView view, AccessRequest request, Instant now) {
+    public static RequestRow of(ModelView view, AccessRequest request, Instant now) {
         String identity = AccessRequests.identityName(view, request);
         Optional<AccessRequest.Decision> decision = Optional.ofNullable(request.decision());
         return new RequestRow(
@@ -40,7 +40,8 @@ record RequestRow(
                         ? new Owner.Ref("person", AccessRequests.personName(view, request))
                         : new Owner.Ref("identity", identity),
                 request.forPerson()
-                        ? view.get(Identities.TYPE, request.identityId())
+                        ? Optional.ofNullable(request.identityId())
+                                .flatMap(id -> view.get(Identities.TYPE, id))
                                 .map(device -> DeviceNames.of(view, device))
                                 .orElse(identity)
                         : "",
@@ -54,7 +55,8 @@ record RequestRow(
                 decision.map(AccessRequest.Decision::comment).orElse(""));
     }
 
-    static Search.Found<RequestRow> of(ModelView view, List<AccessRequest> requests, Search search, Instant now) {
+    public static Search.Found<RequestRow> of(
+            ModelView view, List<AccessRequest> requests, Search search, Instant now) {
         return search.in(
                 requests,
                 request -> Stream.of(

@@ -8,14 +8,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The rows that a viewer wants of a table: one page of those that contain a text, in any letter case. */
-record Search(String text, int offset, int limit) {
+public record Search(String text, int offset, int limit) {
     private static final int MOST_ROWS = 100;
     private static final int LONGEST_TEXT = 200;
 
     /** @param total the rows of all pages */
-    record Found<R>(int total, int offset, List<R> rows) {}
+    public record Found<R>(int total, int offset, List<R> rows) {}
 
-    static Search of(RequestContext request) {
+    public static Search of(RequestContext request) {
         String text = request.parameter("search").orElse("").strip();
         if (text.length() > LONGEST_TEXT) {
             throw ApiErrors.couldNotValidate("search", "expected at most " + LONGEST_TEXT + " characters", null);
@@ -40,7 +40,7 @@ record Search(String text, int offset, int limit) {
      * @param texts what is searched of each item
      * @param row is called only for the items of the page
      */
-    <T, R> Found<R> in(List<T> all, Function<T, Stream<String>> texts, Function<T, R> row) {
+    public <T, R> Found<R> in(List<T> all, Function<T, Stream<String>> texts, Function<T, R> row) {
         return page(
                 text.isEmpty()
                         ? all
@@ -51,7 +51,7 @@ record Search(String text, int offset, int limit) {
     }
 
     /** An offset past the end gives the last page, because tables shrink while people look at them. */
-    <T, R> Found<R> page(List<T> matching, Function<T, R> row) {
+    public <T, R> Found<R> page(List<T> matching, Function<T, R> row) {
         int from = Math.min(offset, Math.max(0, matching.size() - 1) / limit * limit);
         return new Found<>(
                 matching.size(),

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  * @param dialed what people type
  * @param targets where the hosts connect to
  */
-record ServiceAddresses(List<String> dialed, List<String> targets) {
+public record ServiceAddresses(List<String> dialed, List<String> targets) {
     private static final String ALL_PORTS = "1-65535";
 
-    static ServiceAddresses of(Entities entities, Service service) {
+    public static ServiceAddresses of(Entities entities, Service service) {
         List<Config> configs = service.configs().stream()
                 .flatMap(id -> entities.get(Configs.TYPE, id).stream())
                 .toList();

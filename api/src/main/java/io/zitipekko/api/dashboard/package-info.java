@@ -1,4 +1,4 @@
-/** The dashboard: its files, the data that its scripts poll, and the routes of approvers. */
+/** The dashboard: its files, and the data that its scripts poll. */
 @NullMarked
 package io.zitipekko.api.dashboard;
 

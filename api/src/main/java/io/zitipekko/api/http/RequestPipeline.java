@@ -5,6 +5,7 @@ import io.zitipekko.actors.controller.event.access.AccessRefused;
 import io.zitipekko.actors.controller.work.BoundedWork;
 import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.pattern.TooSlowException;
+import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.http.answer.ApiError;
 import io.zitipekko.api.http.answer.ApiErrors;
 import io.zitipekko.api.http.answer.ApiResponse;
@@ -121,8 +122,10 @@ public final class RequestPipeline {
             return CompletableFuture.completedFuture(Cors.preflight(request));
         }
         if (isBrowserAtRoot(request) && routes.claimed().contains("dashboard")) {
+            boolean forPeople = routes.claimed().contains("portal")
+                    && context.model().view().count(SsoProviders.TYPE) > 0;
             return CompletableFuture.completedFuture(
-                    new ApiResponse(302, "", new byte[0], Map.of("Location", "/dashboard/")));
+                    new ApiResponse(302, "", new byte[0], Map.of("Location", forPeople ? "/portal/" : "/dashboard/")));
         }
         List<String> segments = ApiPaths.segments(request.getUri().path(), routes.claimed());
         String path = "/" + String.join("/", segments);

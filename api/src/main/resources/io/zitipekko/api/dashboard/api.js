@@ -10,11 +10,12 @@ const TIMEOUT_MILLIS = 20_000;
 export class Refused extends Error {
   /**
    * @param {number} status
-   * @param {string} message
+   * @param {string} reason
    */
-  constructor(status, message) {
-    super(message);
+  constructor(status, reason) {
+    super(`The controller answered ${status}: ${reason}`);
     this.status = status;
+    this.reason = reason;
   }
 }
 
@@ -54,7 +55,7 @@ export async function call(method, path, token, body, headers) {
     // A proxy's error page is not JSON.
     const { error } = await response.json().catch(() => ({}));
     const reason = error?.cause?.reason ?? error?.cause?.message ?? error?.message ?? response.statusText;
-    throw new Refused(response.status, `The controller answered ${response.status}: ${reason}`);
+    throw new Refused(response.status, reason);
   }
   return (await response.json()).data;
 }

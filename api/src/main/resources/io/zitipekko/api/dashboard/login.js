@@ -98,10 +98,10 @@ export function logIn(parent, message, done) {
   const report = (error) => form.append(el('p', { class: 'error', role: 'alert' }, describe(error)));
   /** @type {(provider: sso.Provider) => HTMLElement} */
   const offer = (provider) => button(`Log in with ${provider.name}`, () => void sso.begin(provider, 'administer').catch(report));
-  const approvers = el('p', { class: 'muted' }, 'Not an administrator? ', el('a', { href: '/dashboard/approvals' }, 'Decide access requests'));
+  const portal = el('p', { class: 'muted' }, 'Not an administrator? ', el('a', { href: '/portal/' }, 'Open the portal'));
   // A controller that does not answer is reported when the form is sent.
   void sso.providers().then((all) => {
-    form.append(...all.filter((provider) => provider.sso.hasAdminGroup).map(offer), ...(all.length > 0 ? [approvers] : []));
+    form.append(...all.filter((provider) => provider.sso.hasAdminGroup).map(offer), ...(all.length > 0 ? [portal] : []));
   }, () => {});
   sso.returned()
     .then(async (token) => {

@@ -10,15 +10,14 @@ import { table } from './table.js';
 /** @typedef {import('./cells.js').Names} Names */
 /** @typedef {{id: string, who: import('./access.js').Who, device: string, service: string, duration: string, reason: string, askedAt: string, expiresAt: string, status: string, decidedBy: string, comment: string}} Request */
 
-/** @type {Column<Request>[]} */
-export const WISH = [['For', (row) => row.duration], ['Reason', (row) => named(row.reason)], ['Asked', (row) => time(row.askedAt)]];
-
 export function pendingRequests() {
   /** @type {Column<Request>[]} */
   const columns = [
     ['Who', ({ who }) => to(who.kind, who.name)],
     ['Service', (row) => to('service', row.service)],
-    ...WISH,
+    ['For', (row) => row.duration],
+    ['Reason', (row) => named(row.reason)],
+    ['Asked', (row) => time(row.askedAt)],
     ['Request', (row) => named(row.id, 'address'), 'end'],
   ];
   return table({ title: 'Pending requests', source: 'requests', limit: 5, hint: 'Search', columns });

@@ -22,7 +22,7 @@ const nonceOf = (token) => JSON.parse(atob(token.split('.')[1].replaceAll('-', '
 /**
  * Leaves this page for the provider's.
  * @param {Provider} provider
- * @param {'administer' | 'approve'} purpose
+ * @param {'administer' | 'portal'} purpose
  */
 export async function begin(provider, purpose) {
   // The form of LoginNonce.java, without a key. The token then counts only here, and only for this purpose.

@@ -34,7 +34,7 @@ import java.util.Optional;
 final class AccessNetwork implements AutoCloseable {
     static final String CLIENT = "/edge/client/v1/";
     static final String MANAGEMENT = "/edge/management/v1/";
-    static final String APPROVER = "/dashboard/approver/";
+    static final String APPROVER = "/portal/data/";
     static final List<String> SERVICES = List.of("db", "payroll", "wiki");
     private static final String FAR = "2100-01-01T00:00:00Z";
 
@@ -159,7 +159,7 @@ final class AccessNetwork implements AutoCloseable {
                                 ? provider.sign(claims)
                                 : bound(claims, LoginNonce.Purpose.JOIN, Optional.of(keys.getPublic()));
                     case ADMINISTRATOR -> bound(claims, LoginNonce.Purpose.ADMINISTER, Optional.empty());
-                    case APPROVER -> bound(claims, LoginNonce.Purpose.APPROVE, Optional.empty());
+                    case APPROVER -> bound(claims, LoginNonce.Purpose.PORTAL, Optional.empty());
                 };
         Answer answer =
                 switch (login.purpose) {

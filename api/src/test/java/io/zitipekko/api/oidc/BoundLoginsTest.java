@@ -58,7 +58,7 @@ final class BoundLoginsTest {
             case JOIN -> token -> net.enroll(token, laptop);
             case RENEW -> token -> net.renew(token, enrolled, laptop);
             case ADMINISTER -> net::administer;
-            case APPROVE -> net::approve;
+            case PORTAL -> net::openPortal;
             case TRIAL -> throw new IllegalArgumentException("a trial opens nothing");
         };
     }
@@ -98,7 +98,7 @@ final class BoundLoginsTest {
         "JOIN, true, false",
         "RENEW, true, false",
         "ADMINISTER, false, false",
-        "APPROVE, false, false"
+        "PORTAL, false, false"
     })
     void anUnboundLoginServesOnlyDevicesAndOnlyIfTheProviderAllowsIt(
             Purpose purpose, boolean boundOnly, boolean works) {

@@ -35,13 +35,13 @@ import io.zitipekko.actors.token.TrustedKeys;
 import io.zitipekko.api.client.ClientApi;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
-import io.zitipekko.api.dashboard.ApproverRoutes;
 import io.zitipekko.api.http.ApiContext;
 import io.zitipekko.api.http.ApiSettings;
 import io.zitipekko.api.http.server.ApiServer;
 import io.zitipekko.api.management.ManagementApi;
 import io.zitipekko.api.management.StubFabric;
 import io.zitipekko.api.management.entity.ManagementContext;
+import io.zitipekko.api.portal.PortalRoutes;
 import io.zitipekko.api.request.AccessRequestRoutes;
 import io.zitipekko.api.scim.ScimApi;
 import io.zitipekko.api.scim.ScimTokenRoutes;
@@ -171,7 +171,7 @@ final class OidcWorld implements AutoCloseable {
                         ManagementApi.routes(ManagementContext.of(api, sessions, fabric)),
                         new AccessRequestRoutes(client).ofClients(),
                         new AccessRequestRoutes(client).ofAdministrators(),
-                        ApproverRoutes.routes(api, sessions.approvers()),
+                        PortalRoutes.routes(client),
                         ScimApi.routes(api),
                         new ScimTokenRoutes(api).routes(),
                         OidcApi.routes(new OidcContext(

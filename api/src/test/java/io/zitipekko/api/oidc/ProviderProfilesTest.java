@@ -100,7 +100,7 @@ final class ProviderProfilesTest {
                 .allMatch(key -> key.endsWith(profile.inToken(ENG)));
         assertThat(refusal(net.renew(company.token(Purpose.RENEW, keys), enrolled, keys)))
                 .isEmpty();
-        assertThat(refusal(net.approve(company.token(Purpose.APPROVE)))).isEmpty();
+        assertThat(refusal(net.openPortal(company.token(Purpose.PORTAL)))).isEmpty();
     }
 
     @ParameterizedTest

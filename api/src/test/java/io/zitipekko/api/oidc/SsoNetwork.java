@@ -91,8 +91,8 @@ final class SsoNetwork implements AutoCloseable {
         return nobody.call("POST", MANAGEMENT + "/authenticate?method=ext-jwt", "", "authorization", "Bearer " + token);
     }
 
-    Answer approve(String token) {
-        return nobody.call("POST", "/dashboard/approver/session", "", "authorization", "Bearer " + token);
+    Answer openPortal(String token) {
+        return nobody.call("POST", "/portal/data/session", "", "authorization", "Bearer " + token);
     }
 
     /** Empty if the request was accepted. */

@@ -29,7 +29,7 @@ import javax.net.ssl.SSLContext;
  */
 @Internal
 public record NetworkUrl(URI address, RootPins pins) {
-    private static final String PINS = "#ca=";
+    private static final String PINS = RootPins.FRAGMENT;
     private static final Pattern DIGESTS = Pattern.compile("[\\w-]{43}(,[\\w-]{43}){0,3}");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_ANSWER = 128 << 10;
@@ -121,6 +121,6 @@ public record NetworkUrl(URI address, RootPins pins) {
 
     @Override
     public String toString() {
-        return address + (pins.digests().isEmpty() ? "" : PINS + String.join(",", pins.digests()));
+        return pins.appendTo(address.toString());
     }
 }

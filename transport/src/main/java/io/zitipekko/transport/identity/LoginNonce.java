@@ -33,7 +33,7 @@ public record LoginNonce(String purpose, List<String> cas, String key) {
         JOIN,
         RENEW,
         ADMINISTER,
-        APPROVE,
+        PORTAL,
         /** Opens nothing. */
         TRIAL;
 

@@ -15,6 +15,9 @@ public record RootPins(List<String> digests) {
     public static final String CLAIM = "z_roots";
 
     /** A bundle with more roots has those of strangers, too, and would make the token long. */
+    /** Starts the pins in a network's URL. */
+    public static final String FRAGMENT = "#ca=";
+
     private static final int MOST = 4;
 
     public RootPins {
@@ -41,6 +44,10 @@ public record RootPins(List<String> digests) {
         return offered.stream()
                 .filter(certificate -> digests.contains(digest(certificate)))
                 .toList();
+    }
+
+    public String appendTo(String url) {
+        return digests.isEmpty() ? url : url + FRAGMENT + String.join(",", digests);
     }
 
     private static String digest(X509Certificate certificate) {

@@ -25,6 +25,7 @@ import io.zitipekko.actors.model.type.AuthPolicies;
 import io.zitipekko.actors.model.type.PostureAnswers;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.AccessRequests;
+import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -142,10 +143,22 @@ class ModelAuditTest {
                 Samples.put(RequestPolicies.TYPE, Samples.requestPolicy("p1", "#all", "#all", "#all")));
 
         change(AccessRequests.ask(
-                model.view(), new AccessRequestId("r1"), ann, "db", Duration.ofHours(1), "why", Samples.THEN));
+                model.view(),
+                new AccessRequestId("r1"),
+                Decider.of(model.view(), ann),
+                "db",
+                Duration.ofHours(1),
+                "why",
+                Samples.THEN));
         change(AccessRequests.due(model.view(), later).toArray(Change[]::new));
         change(AccessRequests.ask(
-                model.view(), new AccessRequestId("r2"), ann, "db", Duration.ofHours(1), "why", later));
+                model.view(),
+                new AccessRequestId("r2"),
+                Decider.of(model.view(), ann),
+                "db",
+                Duration.ofHours(1),
+                "why",
+                later));
         change(Samples.delete(Services.TYPE, "s1"));
 
         assertThat(requests)

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
 import java.util.zip.DeflaterOutputStream;
@@ -77,6 +78,11 @@ public final class QrCode {
             }
         }
         return compressed.toByteArray();
+    }
+
+    /** With a '1' for each dark dot, and the margin. */
+    public static List<String> rows(String text) {
+        return dots(text, 0).toString("1", "0").lines().toList();
     }
 
     /** Each line of text has two rows of dots. It is dark on light in every terminal, because scanners need that. */

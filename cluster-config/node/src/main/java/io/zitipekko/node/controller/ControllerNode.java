@@ -17,7 +17,6 @@ import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.api.ControllerApi;
 import io.zitipekko.api.client.ClientContext;
 import io.zitipekko.api.client.SessionCallers;
-import io.zitipekko.api.dashboard.ApproverRoutes;
 import io.zitipekko.api.dashboard.DashboardRoutes;
 import io.zitipekko.api.diagnosis.DiagnosisRoutes;
 import io.zitipekko.api.fabric.ClusterMembership;
@@ -33,6 +32,7 @@ import io.zitipekko.api.oidc.Issuers;
 import io.zitipekko.api.oidc.OidcContext;
 import io.zitipekko.api.oidc.RedirectRules;
 import io.zitipekko.api.page.PageRoutes;
+import io.zitipekko.api.portal.PortalRoutes;
 import io.zitipekko.api.retirement.RetirementRoutes;
 import io.zitipekko.config.ControllerConfig;
 import io.zitipekko.node.NodeException;
@@ -222,7 +222,7 @@ public final class ControllerNode {
                         controller.running().context().events(),
                         clock,
                         () -> cluster.leader().map(cluster.self()::equals).orElse(true),
-                        () -> approvalsUrl(file).filter(url -> model.view().count(SsoProviders.TYPE) > 0)));
+                        () -> portalUrl(file).filter(url -> model.view().count(SsoProviders.TYPE) > 0)));
             } catch (IOException e) {
                 return CompletableFuture.failedFuture(
                         new NodeException("events." + settings.name() + " cannot be written: " + Explanation.of(e), e));
@@ -428,8 +428,10 @@ public final class ControllerNode {
                 DiagnosisRoutes.routes(web.bindings(), controller.running().diagnosis(), client));
         others.addAll(HistoryRoutes.routes(web.bindings(), controller.running().history(), client));
         others.addAll(RetirementRoutes.routes(web.bindings(), api, settings));
+        if (servesPortal(web)) {
+            others.add(PortalRoutes.routes(client));
+        }
         if (servesDashboard(web)) {
-            others.add(ApproverRoutes.routes(api, c.sessions().approvers()));
             others.add(DashboardRoutes.routes(
                     api,
                     c.fabric(),
@@ -456,17 +458,23 @@ public final class ControllerNode {
                 && web.pages().stream().noneMatch(page -> page.path().equals(DashboardRoutes.PATH));
     }
 
-    /** The approvers' page on the public name, or else on the first web server that has it. */
-    private static Optional<String> approvalsUrl(ControllerConfig file) {
+    /** The portal uses the dashboard's scripts, and its redirect URI. */
+    private static boolean servesPortal(ControllerConfig.WebServer web) {
+        return servesDashboard(web)
+                && web.pages().stream().noneMatch(page -> page.path().equals(PortalRoutes.PATH));
+    }
+
+    /** The portal on the public name, or else on the first web server that has it. */
+    private static Optional<String> portalUrl(ControllerConfig file) {
         return ControllerConfig.ofPublicName(file.web())
-                .filter(ControllerNode::servesDashboard)
+                .filter(ControllerNode::servesPortal)
                 .flatMap(web -> file.settings().publicName().map(PublicName::url))
                 .or(() -> file.web().stream()
-                        .filter(ControllerNode::servesDashboard)
+                        .filter(ControllerNode::servesPortal)
                         .flatMap(web -> web.bindPoints().stream())
                         .map(point -> "https://" + point.address())
                         .findFirst())
-                .map(origin -> origin + "/" + DashboardRoutes.PATH + "/" + DashboardRoutes.APPROVALS);
+                .map(origin -> origin + "/" + PortalRoutes.PATH + "/");
     }
 
     private static List<ApiRoutes> others(

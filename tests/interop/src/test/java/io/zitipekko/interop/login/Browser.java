@@ -5,20 +5,25 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.zitipekko.overlay.Running;
 import io.zitipekko.overlay.TemporaryFolder;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.Assumptions;
 /** Chromium without a window, driven by ChromeDriver over the WebDriver protocol (W3C). Accepts every certificate. */
 final class Browser implements AutoCloseable {
     static final String ENTER = "\uE007";
+    private static final String TAB = "\uE004";
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
@@ -187,6 +193,86 @@ final class Browser implements AutoCloseable {
                         .asInt())
                 .isZero();
         return page;
+    }
+
+    /** Makes the page as wide as that of a device, and the browser claim to be one. */
+    void emulate(int width, String userAgent) {
+        devTools(
+                "Emulation.setDeviceMetricsOverride",
+                JSON.createObjectNode()
+                        .put("width", width)
+                        .put("height", 900)
+                        .put("deviceScaleFactor", 2)
+                        .put("mobile", false));
+        devTools("Emulation.setUserAgentOverride", JSON.createObjectNode().put("userAgent", userAgent));
+    }
+
+    void prefer(String colorScheme) {
+        ObjectNode parameters = JSON.createObjectNode();
+        parameters
+                .putArray("features")
+                .addObject()
+                .put("name", "prefers-color-scheme")
+                .put("value", colorScheme);
+        devTools("Emulation.setEmulatedMedia", parameters);
+    }
+
+    void downloadTo(Path folder) {
+        devTools(
+                "Browser.setDownloadBehavior",
+                JSON.createObjectNode().put("behavior", "allow").put("downloadPath", folder.toString()));
+    }
+
+    private void devTools(String command, ObjectNode parameters) {
+        send(
+                "POST",
+                session + "/goog/cdp/execute",
+                JSON.createObjectNode().put("cmd", command).set("params", parameters));
+    }
+
+    /** As a PNG file. */
+    byte[] screenshot() {
+        return Base64.getDecoder().decode(send("GET", "/screenshot").asText());
+    }
+
+    /** Presses Tab until the control with this name has the focus, and then types these keys. */
+    void tabTo(String name, String keys) {
+        String focused =
+                "const at = document.activeElement; return at.ariaLabel ?? at.labels?.[0]?.firstChild.data ?? at.innerText";
+        for (int tabs = 0; !run(focused).asText().equals(name); tabs++) {
+            assertThat(tabs).as("tabs on the way to '%s'", name).isLessThan(60);
+            type(TAB);
+        }
+        type(keys);
+    }
+
+    private void type(String keys) {
+        ObjectNode body = JSON.createObjectNode();
+        ArrayNode actions = body.putArray("actions")
+                .addObject()
+                .put("type", "key")
+                .put("id", "keyboard")
+                .putArray("actions");
+        keys.codePoints().mapToObj(Character::toString).forEach(key -> {
+            actions.addObject().put("type", "keyDown").put("value", key);
+            actions.addObject().put("type", "keyUp").put("value", key);
+        });
+        send("POST", session + "/actions", body);
+    }
+
+    /** What axe-core finds wrong with the page, by its default rules. */
+    List<String> accessibilityViolations() {
+        if (run("return !window.axe").asBoolean()) {
+            try (InputStream axe = Objects.requireNonNull(Browser.class.getResourceAsStream("/axe.min.js"))) {
+                run(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return run("return axe.run().then(({violations}) => violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}`)))")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 
     /** Waits until the browser is at an address that begins so, and returns the whole address. */

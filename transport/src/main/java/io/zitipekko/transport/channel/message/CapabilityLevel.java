@@ -38,8 +38,10 @@ public enum CapabilityLevel {
     TEAMS(5),
     /** A controller knows grants and access requests, and answers queries of its history. */
     GRANTS(6),
-    /** Release 0.4.0. A controller knows the former names of people, groups and providers. */
-    NAMES(7);
+    /** A controller knows the former names of people, groups and providers. */
+    NAMES(7),
+    /** Release 0.4.0. A controller knows requests without a device, and what a provider says about OpenZiti's apps. */
+    PORTAL(8);
 
     /** The level of this build. */
     public static final CapabilityLevel CURRENT = values()[values().length - 1];

@@ -68,11 +68,11 @@ public final class LoginReports {
     }
 
     /**
-     * An approver's login in a browser. It needs no log line, because the page tells the reason.
+     * A login to the portal. It needs no log line, because the page tells the reason.
      *
      * @param reason reason of the refusal; empty on success
      */
-    public void approver(@Nullable PersonId person, String remoteAddress, String reason) {
+    public void portal(@Nullable PersonId person, String remoteAddress, String reason) {
         events.publish(new AuthenticationEvent(
                 clock.instant(),
                 reason.isEmpty(),

@@ -16,9 +16,9 @@ import io.zitipekko.actors.controller.identity.LiveIdentities;
 import io.zitipekko.actors.controller.login.CertificateLogin;
 import io.zitipekko.actors.controller.login.LoginReports;
 import io.zitipekko.actors.controller.login.TimeOrderedIds;
-import io.zitipekko.actors.controller.login.external.ApproverSessions;
 import io.zitipekko.actors.controller.login.external.ExternalTokens;
 import io.zitipekko.actors.controller.login.external.JobTokens;
+import io.zitipekko.actors.controller.login.external.PortalSessions;
 import io.zitipekko.actors.controller.login.password.PasswordHashing;
 import io.zitipekko.actors.controller.login.password.PasswordLogin;
 import io.zitipekko.actors.controller.login.totp.TotpEnrollments;
@@ -104,7 +104,7 @@ public record SessionServices(
         TotpEnrollments oneTimePasswords,
         TotpTokens totpTokens,
         ExternalTokens externalTokens,
-        ApproverSessions approvers,
+        PortalSessions portal,
         TokenEnrollments tokenEnrollments) {
     private static final int WAITING_FOR_HASHES = 64;
     private static final int WAITING_FOR_SIGNATURES = 256;
@@ -234,7 +234,7 @@ public record SessionServices(
                 .oneTimePasswords(new TotpEnrollments(model, identities, settings.totpIssuer(), ids, clock))
                 .totpTokens(new TotpTokens(signed, settings.edgeApiAddress(), clock))
                 .externalTokens(externalTokens)
-                .approvers(new ApproverSessions(model, externalTokens, signed, loginReports, clock))
+                .portal(new PortalSessions(model, externalTokens, signed, loginReports, clock))
                 .tokenEnrollments(new TokenEnrollments(
                         model, externalTokens, settings.authority(), signing, ids, loginReports, clock))
                 .build();

@@ -14,6 +14,7 @@ import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.IdentityId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.AccessRequests;
+import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.JobIdentities;
 import io.zitipekko.actors.model.type.access.JoinRules;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
@@ -83,7 +84,13 @@ class ExpiryReaperTest {
                 Samples.put(Samples.service("db")),
                 Samples.put(RequestPolicies.TYPE, Samples.requestPolicy("p1", "#all", "#all", "#all")));
         propose(AccessRequests.ask(
-                model.view(), new AccessRequestId("r1"), ann, "db", Duration.ofHours(1), "why", now));
+                model.view(),
+                new AccessRequestId("r1"),
+                Decider.of(model.view(), ann),
+                "db",
+                Duration.ofHours(1),
+                "why",
+                now));
 
         sweepAfter(AccessRequests.PENDING_FOR, ExpiryReaper.ofRequests(model, () -> now));
         assertThat(model.view().all(AccessRequests.TYPE))

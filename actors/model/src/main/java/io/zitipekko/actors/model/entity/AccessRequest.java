@@ -9,12 +9,13 @@ import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.ServiceId;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Asks for a {@link Grant}. It changes once, when it stops being pending; {@code meta.updatedAt} is that time.
  *
- * @param identityId the identity that asked
+ * @param identityId the identity that asked; null for a person in the portal
  * @param personId its person; null if it is no device
  * @param forPerson whether the grant is for the person. False if a policy lets only this identity ask
  * @param durationSeconds of the grant, which starts with the approval
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record AccessRequest(
         AccessRequestId id,
         Meta meta,
-        IdentityId identityId,
+        @Nullable IdentityId identityId,
         @Nullable PersonId personId,
         boolean forPerson,
         ServiceId serviceId,
@@ -72,7 +73,12 @@ public record AccessRequest(
 
     /** The person, or else the identity. */
     public EntityId requester() {
-        return personId != null ? personId : identityId;
+        return personId != null ? personId : Objects.requireNonNull(identityId);
+    }
+
+    /** Who would get the grant. */
+    public EntityId holder() {
+        return Objects.requireNonNull(forPerson ? personId : identityId);
     }
 
     /** Does not wait until a leader has stored the expiry. */

@@ -1,5 +1,8 @@
 package io.zitipekko.actors.model.entity;
 
+import java.util.List;
+import java.util.Set;
+
 /** An entry in a policy's list of roles (protocol/06 section 5.1). */
 public sealed interface RoleExpression {
     /** All entities of the type. */
@@ -26,5 +29,17 @@ public sealed interface RoleExpression {
             return new Id(text.substring(1));
         }
         throw new IllegalArgumentException("role '" + text + "': expected #all, #<attribute> or @<id>");
+    }
+
+    /** Whether the roles select every entity with these attributes, whatever its id. For callers without a policy index. */
+    static boolean selects(List<String> roles, Semantic semantic, Set<String> attributes) {
+        List<String> wanted = roles.stream()
+                .filter(role -> role.startsWith("#"))
+                .map(role -> role.substring(1))
+                .toList();
+        return roles.contains(ALL)
+                || (semantic == Semantic.ALL_OF
+                        ? !wanted.isEmpty() && attributes.containsAll(wanted)
+                        : wanted.stream().anyMatch(attributes::contains));
     }
 }

@@ -1,5 +1,9 @@
 package io.zitipekko.actors.model.writer;
 
+import io.zitipekko.transport.channel.message.CapabilityLevel;
+import io.zitipekko.actors.model.type.Controllers;
+import io.zitipekko.actors.model.entity.Controller;
+import io.zitipekko.actors.model.entity.Service;
 import static io.zitipekko.actors.model.Samples.THEN;
 import static io.zitipekko.actors.model.Samples.delete;
 import static io.zitipekko.actors.model.Samples.put;
@@ -110,6 +114,41 @@ class AccessRequestsTest {
 
         assertThat(model.view().policies().services(new IdentityId("laptop"))).containsExactly(new ServiceId("web"));
         assertThat(model.view().policies().services(new IdentityId("phone"))).isEmpty();
+    }
+
+    @Test
+    void aPersonAsksWithoutADeviceOnceAllControllersKnowThat() {
+        commit(put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "#group:staff", "@eve")));
+        Change request = askInThePortal(ALICE, "web");
+        Controller old = Samples.controller("c1").withVersion(CapabilityLevel.NAMES.appendTo("0.4.0"));
+        commit(put(Controllers.TYPE, old));
+        assertThatThrownBy(() -> commit(request)).hasMessageContaining("once all controllers are upgraded");
+
+        commit(replace(Controllers.TYPE, old, old.withVersion(CapabilityLevel.PORTAL.appendTo("0.4.0"))));
+        commit(request);
+
+        assertThat(AccessRequests.identityName(model.view(), model.view().get(AccessRequests.TYPE, new AccessRequestId("r2")).orElseThrow())).isEmpty();
+        commit(approval("r2", as("eve")));
+        assertThat(model.view().policies().services(new IdentityId("phone"))).containsExactly(new ServiceId("web"));
+    }
+
+    @Test
+    void withoutADeviceOnlyThePersonsOwnRightsCountAndTheirRequestGoesWithThem() {
+        Person carol = Samples.person("carol", "staff");
+        commit(put(People.TYPE, carol), put(RequestPolicies.TYPE, Samples.requestPolicy("p2", "@web", "@laptop", "@eve")));
+
+        assertThat(RequestPolicies.askable(model.view(), as("laptop"))).extracting(Service::name).containsExactlyInAnyOrder("db", "web");
+        assertThat(RequestPolicies.askable(model.view(), Decider.of(ALICE))).extracting(Service::name).containsExactly("db");
+        assertThat(RequestPolicies.askable(model.view(), Decider.of(BOB))).isEmpty();
+        assertThatThrownBy(() -> askInThePortal(ALICE, "web")).hasMessageContaining("'alice' may not ask");
+
+        commit(askInThePortal(carol, "db"));
+        commit(new Change.Delete(People.TYPE, carol.id()));
+        assertThat(decidable(as("root"))).containsExactly("r1");
+    }
+
+    private Change askInThePortal(Person person, String service) {
+        return AccessRequests.ask(model.view(), new AccessRequestId("r2"), Decider.of(person), service, HOUR, "incident", now);
     }
 
     @Test
@@ -384,7 +423,13 @@ class AccessRequestsTest {
 
     private Change ask(String id, String identity, String service, Duration duration) {
         return AccessRequests.ask(
-                model.view(), new AccessRequestId(id), identity(identity), service, duration, "incident 412", now);
+                model.view(),
+                new AccessRequestId(id),
+                Decider.of(model.view(), identity(identity)),
+                service,
+                duration,
+                "incident 412",
+                now);
     }
 
     private List<Change> approval(String id, Decider decider) {

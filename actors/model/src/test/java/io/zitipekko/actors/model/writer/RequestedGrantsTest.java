@@ -192,7 +192,8 @@ final class RequestedGrantsTest {
     private void approve(String name, IdentityId asker) {
         AccessRequestId id = new AccessRequestId(name);
         Identity identity = model.view().get(Identities.TYPE, asker).orElseThrow();
-        commit(List.of(AccessRequests.ask(model.view(), id, identity, "db", Duration.ofHours(1), "incident", THEN)));
+        commit(List.of(AccessRequests.ask(
+                model.view(), id, Decider.of(model.view(), identity), "db", Duration.ofHours(1), "incident", THEN)));
         commit(AccessRequests.approve(model.view(), id, Decider.of(model.view(), Samples.identity("lead")), "", THEN));
     }
 

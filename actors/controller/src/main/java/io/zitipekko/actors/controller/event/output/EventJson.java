@@ -122,7 +122,7 @@ record EventJson(String nodeId) {
         json.put("request_id", request.id().value())
                 .put("person_id", Objects.toString(request.personId(), ""))
                 .put("person_name", event.personName())
-                .put("identity_id", request.identityId().value())
+                .put("identity_id", Objects.toString(request.identityId(), ""))
                 .put("identity_name", event.identityName())
                 .put("service_id", request.serviceId().value())
                 .put("service_name", event.serviceName())

@@ -260,7 +260,7 @@ final class Records {
                     .otherDevice(new Named(Objects.toString(decision.identityId(), ""), decision.identityName()));
         }
         return record.person(person == null ? Named.NONE : new Named(person.value(), event.personName()))
-                .device(new Named(request.identityId().value(), event.identityName()))
+                .device(new Named(Objects.toString(request.identityId(), ""), event.identityName()))
                 .service(new Named(request.serviceId().value(), event.serviceName()))
                 .detail(why.isEmpty() ? what : what + ": " + why);
     }

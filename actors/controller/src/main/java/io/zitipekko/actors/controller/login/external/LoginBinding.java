@@ -46,7 +46,7 @@ public record LoginBinding(Purpose purpose, Optional<PublicKey> key) {
     private void checkUnbound(SsoClaims claims) {
         if (key.isEmpty()) {
             throw new SsoRefusal(
-                    "the login is not bound to this network, as that of an administrator or approver must be:"
+                    "the login is not bound to this network, as that of an administrator or the portal must be:"
                             + " use the dashboard, or 'login --browser' of ziti-pekko 0.4.0 or later");
         }
         if (claims.provider().boundOnly()) {

@@ -25,7 +25,7 @@ final class SlackMessageTest {
     }
 
     private static JsonNode slack(JsonNode event) {
-        return WebhookFormat.SLACK.body(event, Optional.of("https://net.example.com/dashboard/approvals"));
+        return WebhookFormat.SLACK.body(event, Optional.of("https://net.example.com/portal/"));
     }
 
     private static List<String> texts(JsonNode message, String type) {
@@ -45,7 +45,7 @@ final class SlackMessageTest {
         assertThat(texts(message, "mrkdwn"))
                 .containsExactly(
                         "*Access requested*",
-                        "<https://net.example.com/dashboard/approvals#r7|Approve or deny in the browser>",
+                        "<https://net.example.com/portal/#r7|Approve or deny in the browser>",
                         "Run `ziti-pekko approve r7` or `ziti-pekko deny r7`");
     }
 
@@ -55,7 +55,7 @@ final class SlackMessageTest {
                 .isEqualTo(
                         """
         Access requested: r7
-        <https://net.example.com/dashboard/approvals#r7|Approve or deny in the browser>
+        <https://net.example.com/portal/#r7|Approve or deny in the browser>
         Run `ziti-pekko approve r7` or `ziti-pekko deny r7`""");
         assertThat(slack(request("alice").put("event_type", "denied"))
                         .path("text")

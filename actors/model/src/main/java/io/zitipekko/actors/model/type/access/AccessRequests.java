@@ -16,7 +16,6 @@ import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.GrantId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.transport.channel.message.CapabilityLevel;
 import java.time.Duration;
@@ -57,10 +56,13 @@ public final class AccessRequests {
             .key(BY_REQUESTER)
             .key(BY_STATUS)
             .reference(Reference.<AccessRequest>cascade(
+                    new Key<>("identityId", request -> Grants.ids(request.identityId())), () -> Identities.TYPE))
+            // The others go with their device.
+            .reference(Reference.<AccessRequest>cascade(
                     new Key<>(
-                            "identityId",
-                            request -> List.of(request.identityId().value())),
-                    () -> Identities.TYPE))
+                            "personId",
+                            request -> Grants.ids(request.identityId() == null ? request.personId() : null)),
+                    () -> People.TYPE))
             .reference(Reference.<AccessRequest>cascade(
                     new Key<>(
                             "serviceId", request -> List.of(request.serviceId().value())),
@@ -75,24 +77,23 @@ public final class AccessRequests {
      * A new request, for the writer to check.
      *
      * @param service its name or id
-     * @throws io.zitipekko.actors.model.ModelException if the identity may not ask for such a service
+     * @throws io.zitipekko.actors.model.ModelException if they may not ask for such a service
      */
     public static Change.Put<AccessRequest> ask(
             Entities entities,
             AccessRequestId id,
-            Identity identity,
+            Decider requester,
             String service,
             Duration duration,
             String reason,
             Instant now) {
-        Service wanted = RequestRules.askable(entities, identity, service);
-        Optional<Person> person = Devices.owner(entities, identity.id());
+        Service wanted = RequestRules.askable(entities, requester, service);
         AccessRequest request = new AccessRequest(
                 id,
                 Meta.created(now, Map.of()),
-                identity.id(),
-                person.map(Person::id).orElse(null),
-                person.isPresent(),
+                requester.identityId(),
+                requester.personId(),
+                requester.personId() != null,
                 wanted.id(),
                 duration.toSeconds(),
                 reason,
@@ -100,8 +101,9 @@ public final class AccessRequests {
                 Status.PENDING,
                 null);
         // A right of one device must not spread to the person's other devices.
-        boolean forPerson = request.forPerson()
-                && !RequestRules.allowing(entities, request, now).isEmpty();
+        boolean forPerson = request.identityId() == null
+                || (request.forPerson()
+                        && !RequestRules.allowing(entities, request, now).isEmpty());
         return new Change.Put<>(TYPE, request.withForPerson(forPerson), null);
     }
 
@@ -208,10 +210,11 @@ public final class AccessRequests {
                 .orElse("");
     }
 
+    /** Empty for a request from the portal. */
     public static String identityName(Entities entities, AccessRequest request) {
-        return entities.get(Identities.TYPE, request.identityId())
-                .map(Identity::name)
-                .orElse(request.identityId().value());
+        return Optional.ofNullable(request.identityId())
+                .map(id -> entities.get(Identities.TYPE, id).map(Identity::name).orElse(id.value()))
+                .orElse("");
     }
 
     public static String serviceName(Entities entities, AccessRequest request) {

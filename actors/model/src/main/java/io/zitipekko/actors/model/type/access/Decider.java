@@ -6,15 +6,18 @@ import io.zitipekko.actors.model.entity.Identity;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.id.EntityId;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.people.Devices;
 import io.zitipekko.actors.model.type.people.People;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Someone who wants to decide access requests, as one state has them: an identity, a person in a browser, or a device and its person. */
+/** Someone who makes or decides access requests, as one state has them: an identity, a person in a browser, or a device and its person. */
 public final class Decider {
     private final @Nullable Person person;
     private final @Nullable Identity identity;
@@ -35,12 +38,21 @@ public final class Decider {
 
     /** Empty if they no longer exist. */
     static Optional<Decider> of(Entities entities, AccessRequest.Decision decision) {
-        if (decision.identityId() != null) {
-            return entities.get(Identities.TYPE, decision.identityId()).map(identity -> of(entities, identity));
-        }
-        return Optional.ofNullable(decision.personId())
-                .flatMap(id -> entities.get(People.TYPE, id))
-                .map(Decider::of);
+        return of(entities, decision.identityId(), decision.personId());
+    }
+
+    /** Who has made the request. Empty if they no longer exist. */
+    static Optional<Decider> requesterOf(Entities entities, AccessRequest request) {
+        return of(entities, request.identityId(), request.personId())
+                .filter(found -> Objects.equals(found.personId(), request.personId()));
+    }
+
+    private static Optional<Decider> of(Entities entities, @Nullable IdentityId identity, @Nullable PersonId person) {
+        return identity != null
+                ? entities.get(Identities.TYPE, identity).map(found -> of(entities, found))
+                : Optional.ofNullable(person)
+                        .flatMap(id -> entities.get(People.TYPE, id))
+                        .map(Decider::of);
     }
 
     /** Whether the request is theirs, from whichever device. */
@@ -62,17 +74,47 @@ public final class Decider {
         return identity != null && identity.admin();
     }
 
-    boolean approvesFor(RequestPolicy policy) {
+    @Nullable
+    PersonId personId() {
+        return person == null ? null : person.id();
+    }
+
+    @Nullable
+    IdentityId identityId() {
+        return identity == null ? null : identity.id();
+    }
+
+    String name() {
         return identity != null
-                ? RequestPolicies.selects(policy.approverRoles(), identity)
-                : RequestPolicies.selects(policy.approverRoles(), Objects.requireNonNull(person));
+                ? identity.name()
+                : Objects.requireNonNull(person).name();
+    }
+
+    boolean approvesFor(RequestPolicy policy) {
+        return isAmong(policy.approverRoles());
+    }
+
+    /** Whether they may ask, at least for the device that they use. */
+    boolean asksUnder(RequestPolicy policy) {
+        return isAmong(policy.requesterRoles());
+    }
+
+    /** Whether they may ask for all their devices. */
+    boolean personAsksUnder(RequestPolicy policy) {
+        return person != null && RequestPolicies.selects(policy.requesterRoles(), person);
+    }
+
+    private boolean isAmong(List<String> roles) {
+        return identity != null
+                ? RequestPolicies.selects(roles, identity)
+                : RequestPolicies.selects(roles, Objects.requireNonNull(person));
     }
 
     AccessRequest.Decision decision(String comment) {
         return new AccessRequest.Decision(
-                person == null ? null : person.id(),
+                personId(),
                 person == null ? "" : person.name(),
-                identity == null ? null : identity.id(),
+                identityId(),
                 identity == null ? "" : identity.name(),
                 comment);
     }

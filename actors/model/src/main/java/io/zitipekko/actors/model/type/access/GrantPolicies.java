@@ -125,14 +125,6 @@ public final class GrantPolicies {
 
     /** The writer has no policy index. */
     private static boolean selects(List<String> roles, Semantic semantic, EntityId id, Set<String> attributes) {
-        List<String> wanted = roles.stream()
-                .filter(role -> role.startsWith("#"))
-                .map(role -> role.substring(1))
-                .toList();
-        return roles.contains(RoleExpression.ALL)
-                || roles.contains("@" + id.value())
-                || (semantic == Semantic.ALL_OF
-                        ? !wanted.isEmpty() && attributes.containsAll(wanted)
-                        : wanted.stream().anyMatch(attributes::contains));
+        return roles.contains("@" + id.value()) || RoleExpression.selects(roles, semantic, attributes);
     }
 }

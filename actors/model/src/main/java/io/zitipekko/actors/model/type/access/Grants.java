@@ -97,7 +97,7 @@ public final class Grants {
         }
     }
 
-    private static List<String> ids(@Nullable EntityId id) {
+    static List<String> ids(@Nullable EntityId id) {
         return id == null ? List.of() : List.of(id.value());
     }
 

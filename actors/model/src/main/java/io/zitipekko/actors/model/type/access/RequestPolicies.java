@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,10 +85,28 @@ public final class RequestPolicies {
 
     /** For how long at most the identity may ask for the service. Empty if it may not. */
     public static Optional<Duration> longest(Entities entities, Identity identity, Service service) {
+        return longest(entities, Decider.of(entities, identity), service);
+    }
+
+    public static Optional<Duration> longest(Entities entities, Decider requester, Service service) {
         return of(entities, service).stream()
-                .filter(policy -> selects(policy.requesterRoles(), identity))
+                .filter(requester::asksUnder)
                 .map(policy -> Duration.ofSeconds(policy.maxDurationSeconds()))
                 .max(Duration::compareTo);
+    }
+
+    /** The services that they may ask for. Reads each policy and each service once. */
+    public static List<Service> askable(Entities entities, Decider requester) {
+        Set<String> roles = entities.all(TYPE).stream()
+                .filter(requester::asksUnder)
+                .flatMap(policy -> policy.serviceRoles().stream())
+                .collect(Collectors.toSet());
+        return roles.isEmpty()
+                ? List.of()
+                : entities.all(Services.TYPE).stream()
+                        .filter(service -> !service.fabricOnly()
+                                && roles(service.id(), service.roleAttributes()).anyMatch(roles::contains))
+                        .toList();
     }
 
     /** Whether any policy names them as an approver. */

@@ -6,17 +6,15 @@ import io.zitipekko.actors.model.ModelException;
 import io.zitipekko.actors.model.ModelException.Kind;
 import io.zitipekko.actors.model.entity.AccessRequest;
 import io.zitipekko.actors.model.entity.AccessRequest.Status;
-import io.zitipekko.actors.model.entity.Identity;
-import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.RequestPolicy;
 import io.zitipekko.actors.model.entity.Service;
 import io.zitipekko.actors.model.id.AccessRequestId;
 import io.zitipekko.actors.model.id.EntityId;
 import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.type.Controllers;
 import io.zitipekko.actors.model.type.FieldRules;
-import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
-import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.transport.channel.message.CapabilityLevel;
 import io.zitipekko.transport.text.DayDuration;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,16 +29,16 @@ import org.jspecify.annotations.Nullable;
 final class RequestRules implements EntityType.Rules<AccessRequest> {
 
     /** The answer is the same for a service that does not exist, so that it reveals no names. */
-    static Service askable(Entities entities, Identity identity, String service) {
+    static Service askable(Entities entities, Decider requester, String service) {
         return entities.find(Services.TYPE, Services.BY_NAME, service)
                 .or(() -> EntityId.isPossible(service)
                         ? entities.get(Services.TYPE, new ServiceId(service))
                         : Optional.empty())
                 .filter(found ->
-                        RequestPolicies.longest(entities, identity, found).isPresent())
+                        RequestPolicies.longest(entities, requester, found).isPresent())
                 .orElseThrow(() -> new ModelException(
                         Kind.PROTECTED,
-                        "'" + identity.name() + "' may not ask for a service named '"
+                        "'" + requester.name() + "' may not ask for a service named '"
                                 + FieldRules.shortened(service, 100) + "': check the name, or ask an administrator"));
     }
 
@@ -53,20 +51,14 @@ final class RequestRules implements EntityType.Rules<AccessRequest> {
 
     /** The policies that allow this request in this state. */
     static List<RequestPolicy> allowing(Entities entities, AccessRequest request, Instant now) {
-        Identity identity = entities.get(Identities.TYPE, request.identityId()).orElse(null);
+        Decider requester = Decider.requesterOf(entities, request).orElse(null);
         Service service = entities.get(Services.TYPE, request.serviceId()).orElse(null);
-        if (identity == null || service == null || identity.disabled(now)) {
-            return List.of();
-        }
-        Optional<Person> person = Devices.owner(entities, identity.id());
-        if (!person.map(Person::id).equals(Optional.ofNullable(request.personId()))) {
+        if (requester == null || service == null || !requester.isEnabled(now)) {
             return List.of();
         }
         return RequestPolicies.of(entities, service).stream()
                 .filter(policy -> request.durationSeconds() <= policy.maxDurationSeconds())
-                .filter(policy -> request.forPerson()
-                        ? person.isPresent() && RequestPolicies.selects(policy.requesterRoles(), person.get())
-                        : RequestPolicies.selects(policy.requesterRoles(), identity))
+                .filter(request.forPerson() ? requester::personAsksUnder : requester::asksUnder)
                 .toList();
     }
 
@@ -85,6 +77,11 @@ final class RequestRules implements EntityType.Rules<AccessRequest> {
             throw FieldRules.invalid("status", request.status().word(), "a new request is pending");
         }
         Grants.checkReason(request.reason());
+        if (request.identityId() == null && !Controllers.allHave(entities, CapabilityLevel.PORTAL)) {
+            throw new ModelException(
+                    Kind.INVALID,
+                    "requests from the portal work once all controllers are upgraded: use 'ziti-pekko request'");
+        }
         if (request.durationSeconds() < 1 || allowing(entities, request, now).isEmpty()) {
             throw notAllowed(request, entities);
         }
@@ -120,10 +117,10 @@ final class RequestRules implements EntityType.Rules<AccessRequest> {
     }
 
     private static ModelException notAllowed(AccessRequest request, Entities entities) {
-        return entities.get(Identities.TYPE, request.identityId())
-                .filter(identity -> !identity.disabled(request.meta().createdAt()))
-                .flatMap(identity -> entities.get(Services.TYPE, request.serviceId())
-                        .flatMap(service -> RequestPolicies.longest(entities, identity, service)))
+        return Decider.requesterOf(entities, request)
+                .filter(requester -> requester.isEnabled(request.meta().createdAt()))
+                .flatMap(requester -> entities.get(Services.TYPE, request.serviceId())
+                        .flatMap(service -> RequestPolicies.longest(entities, requester, service)))
                 .map(longest -> FieldRules.invalid(
                         "duration",
                         DayDuration.text(Duration.ofSeconds(request.durationSeconds())),

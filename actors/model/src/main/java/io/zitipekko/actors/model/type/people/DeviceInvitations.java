@@ -138,7 +138,7 @@ public final class DeviceInvitations {
         if (!provider.allowsApps()) {
             throw new ModelException(Kind.INVALID, Apps.refusal(provider), "provider", provider.name());
         }
-        if (!Controllers.allHave(entities, CapabilityLevel.NAMES)) {
+        if (!Controllers.allHave(entities, CapabilityLevel.PORTAL)) {
             throw new ModelException(
                     Kind.INVALID,
                     "a controller does not know invitations of a provider's people: upgrade all controllers first",

@@ -4,8 +4,11 @@ import io.zitipekko.actors.model.Entities;
 import io.zitipekko.actors.model.entity.Device;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.IdentityId;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -36,6 +39,13 @@ public final class LoginPeriods {
         // Tokens have their times in whole seconds.
         return provider(entities, identity).map(provider -> start.truncatedTo(ChronoUnit.SECONDS)
                 .plusSeconds(Apps.forbiddenBy(entities, identity).isPresent() ? 0 : provider.loginPeriodSeconds()));
+    }
+
+    /** How long before the end a person is told. */
+    public static Duration notice(SsoProvider provider) {
+        return Collections.min(List.of(
+                Duration.ofDays(1),
+                Duration.ofSeconds(provider.loginPeriodSeconds()).dividedBy(4)));
     }
 
     public static boolean isOver(Entities entities, IdentityId identity, Instant now) {

@@ -2,7 +2,7 @@ package io.zitipekko.api.oidc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.zitipekko.actors.controller.login.external.ApproverSessions;
+import io.zitipekko.actors.controller.login.external.PortalSessions;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.ModelView;
 import io.zitipekko.actors.model.entity.Device;
@@ -20,6 +20,7 @@ import io.zitipekko.actors.model.id.ServiceId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.Services;
 import io.zitipekko.actors.model.type.access.AccessRequests;
+import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
@@ -41,10 +42,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What an approver's session can do, and when it ends. The group staff may join, and may ask for each service. */
+/** What an approver can do in the portal, and when a session ends. The group staff may join, and may ask for each service. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class ApproverApiTest {
-    private static final String BASE = "/dashboard/approver/";
+final class PortalApiTest {
+    private static final String BASE = "/portal/data/";
     private static final String MANAGEMENT = "/edge/management/v1";
     private static final Entity.Meta META = Entity.Meta.created(Instant.EPOCH, Map.of());
 
@@ -110,7 +111,7 @@ final class ApproverApiTest {
     private String idToken(String user, String... groups) {
         return provider.sign(provider.claims("company", user, Instant.now())
                 .claim("groups", List.of(groups))
-                .claim("nonce", world.nonce(LoginNonce.Purpose.APPROVE, Optional.empty())));
+                .claim("nonce", world.nonce(LoginNonce.Purpose.PORTAL, Optional.empty())));
     }
 
     /** A person of the provider, whose subject, id and name are the same. */
@@ -164,7 +165,13 @@ final class ApproverApiTest {
                         7200));
         Identity asking = view().get(Identities.TYPE, device).orElseThrow();
         world.change(AccessRequests.ask(
-                view(), new AccessRequestId(name), asking, name, Duration.ofHours(1), "incident", Instant.now()));
+                view(),
+                new AccessRequestId(name),
+                Decider.of(view(), asking),
+                name,
+                Duration.ofHours(1),
+                "incident",
+                Instant.now()));
     }
 
     @Test
@@ -216,20 +223,19 @@ final class ApproverApiTest {
     }
 
     @Test
-    void aLoginCreatesNoPersonAndNoDeviceAndItsIdTokenWorksOnce() {
-        person("olga");
+    void aLoginCreatesOnlyAPersonWhoMayJoinAndNoDeviceAndItsIdTokenWorksOnce() {
         ModelView before = view();
         String once = idToken("olga", "staff");
 
-        assertThat(send("POST", BASE + "session", idToken("stranger", "staff"))
+        assertThat(send("POST", BASE + "session", idToken("stranger", "guests"))
                         .response()
                         .body())
-                .contains("does not know you");
+                .contains("in no group that may join");
         assertThat(send("POST", BASE + "session", once).status()).isEqualTo(200);
         assertThat(send("POST", BASE + "session", once).response().body()).contains("used already");
         assertThat(send("POST", BASE + "session", "forged").status()).isEqualTo(401);
 
-        assertThat(view().count(People.TYPE)).isEqualTo(before.count(People.TYPE));
+        assertThat(view().count(People.TYPE)).isEqualTo(before.count(People.TYPE) + 1);
         assertThat(view().count(Identities.TYPE)).isEqualTo(before.count(Identities.TYPE));
     }
 
@@ -280,9 +286,9 @@ final class ApproverApiTest {
         person("tim");
         String session = logIn("tim", "leads");
 
-        world.ahead = ApproverSessions.LIFETIME.minusMinutes(1);
+        world.ahead = PortalSessions.LIFETIME.minusMinutes(1);
         assertThat(list(session).status()).isEqualTo(200);
-        world.ahead = ApproverSessions.LIFETIME;
+        world.ahead = PortalSessions.LIFETIME;
         assertThat(list(session).status()).isEqualTo(401);
     }
 

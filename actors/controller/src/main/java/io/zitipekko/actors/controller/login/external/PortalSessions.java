@@ -8,7 +8,6 @@ import io.zitipekko.actors.model.Proposal;
 import io.zitipekko.actors.model.entity.Person;
 import io.zitipekko.actors.model.entity.SsoProvider;
 import io.zitipekko.actors.model.id.PersonId;
-import io.zitipekko.actors.model.id.SsoProviderId;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.actors.model.type.people.SsoProviders;
 import io.zitipekko.actors.token.InvalidTokenException;
@@ -17,6 +16,7 @@ import io.zitipekko.transport.identity.LoginNonce;
 import io.zitipekko.transport.text.Cause;
 import io.zitipekko.transport.text.Explanation;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
@@ -24,15 +24,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The sessions in which people decide access requests in a browser. Each is a signed token of its own type, so every
- * controller accepts it, and nothing else does. It only names the person: what they may decide is asked at each use.
- * Thread-safe.
+ * People's sessions in the portal. Each is a signed token of its own type, so every controller accepts it, and nothing
+ * else does. It only names the person: what they may do is asked at each use. Thread-safe.
  */
-public final class ApproverSessions {
+public final class PortalSessions {
     /** Short, because a logout cannot take a signed token back. */
     public static final Duration LIFETIME = Duration.ofMinutes(15);
 
-    private static final String TYPE = "approver";
+    private static final String TYPE = "portal";
     private static final String VERSION = "z_pv";
 
     private final Model model;
@@ -42,7 +41,10 @@ public final class ApproverSessions {
     private final LoginReports reports;
     private final InstantSource clock;
 
-    public ApproverSessions(
+    /** A session in use, with its person as they are now. */
+    public record Session(Person person, SsoProvider provider, Instant loginAt) {}
+
+    public PortalSessions(
             Model model, ExternalTokens external, SignedTokens tokens, LoginReports reports, InstantSource clock) {
         this.model = model;
         this.external = external;
@@ -53,8 +55,8 @@ public final class ApproverSessions {
     }
 
     /**
-     * Spends an ID token, and returns the token of a new session. Creates neither a person nor a device. Fails with
-     * {@link SsoRefusal} or {@link InvalidTokenException}.
+     * Spends an ID token, and returns the token of a new session. Stores the person as any login does, but no device.
+     * Fails with {@link SsoRefusal} or {@link InvalidTokenException}.
      */
     public CompletionStage<String> open(String idToken, Proposal.Source source) {
         return external.verify(idToken).thenCompose(verified -> {
@@ -62,18 +64,17 @@ public final class ApproverSessions {
                             model.view(), verified.signer().id())
                     .orElseThrow(() -> new SsoRefusal("the token is not from an SSO provider"));
             String subject = verified.of(provider).subject();
-            LoginBinding binding = new LoginBinding(LoginNonce.Purpose.APPROVE, Optional.empty());
-            return logins.logIn(provider, verified, binding, source, (person, view, now) -> {
-                        known(view, provider, subject);
-                        return List.of();
-                    })
-                    .whenComplete((stored, failure) -> reports.approver(
+            LoginBinding binding = new LoginBinding(LoginNonce.Purpose.PORTAL, Optional.empty());
+            return logins.logIn(provider, verified, binding, source, (person, view, now) -> List.of())
+                    .whenComplete((stored, failure) -> reports.portal(
                             People.bySubject(model.view(), provider.id().value(), subject)
                                     .map(Person::id)
                                     .orElse(null),
                             source.remoteAddress(),
                             failure == null ? "" : Explanation.of(Cause.of(failure))))
-                    .thenApply(stored -> known(model.view(), provider, subject))
+                    .thenApply(stored -> People.bySubject(
+                                    model.view(), provider.id().value(), subject)
+                            .orElseThrow(() -> new SsoRefusal("the person was deleted meanwhile: log in again")))
                     .thenApply(person -> tokens.sign(new JWTClaimsSet.Builder()
                             .subject(person.id().value())
                             .claim(VERSION, version(person))
@@ -83,19 +84,13 @@ public final class ApproverSessions {
         });
     }
 
-    private static Person known(ModelView view, SsoProvider provider, String subject) {
-        return People.bySubject(view, provider.id().value(), subject)
-                .orElseThrow(() ->
-                        new SsoRefusal("this network does not know you yet: join it once with 'ziti-pekko up URL'"));
-    }
-
     /** A revocation that was undone leaves no other trace, and must still end the session. */
     private static String version(Person person) {
         return Long.toString(person.meta().updatedAt().toEpochMilli());
     }
 
-    /** The person of a session, as long as they are unchanged and could log in again. */
-    public Optional<Person> person(String token) {
+    /** Empty unless the person is unchanged, and could log in again. */
+    public Optional<Session> find(String token) {
         JWTClaimsSet claims;
         try {
             claims = tokens.verify(token);
@@ -108,9 +103,15 @@ public final class ApproverSessions {
         ModelView view = model.view();
         return view.get(People.TYPE, new PersonId(claims.getSubject()))
                 .filter(person -> !person.blocked() && version(person).equals(claims.getClaim(VERSION)))
-                .filter(person -> Optional.ofNullable(person.providerId())
-                        .flatMap(id -> view.get(SsoProviders.TYPE, new SsoProviderId(id)))
+                .flatMap(person -> SsoProviders.of(view, person)
                         .filter(provider -> SsoLogins.mayJoin(view, provider, person))
-                        .isPresent());
+                        .map(provider -> new Session(
+                                person,
+                                provider,
+                                claims.getExpirationTime().toInstant().minus(LIFETIME))))
+                // A login period can be shorter than a session.
+                .filter(session -> clock.instant()
+                        .isBefore(
+                                session.loginAt().plusSeconds(session.provider().loginPeriodSeconds())));
     }
 }

@@ -8,6 +8,12 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.zxing.BinaryBitmap;
+import com.google.zxing.DecodeHintType;
+import com.google.zxing.RGBLuminanceSource;
+import com.google.zxing.ReaderException;
+import com.google.zxing.common.HybridBinarizer;
+import com.google.zxing.qrcode.QRCodeReader;
 import com.sun.net.httpserver.HttpServer;
 import io.zitipekko.actors.model.Change;
 import io.zitipekko.actors.model.Model;
@@ -24,19 +30,28 @@ import io.zitipekko.actors.model.id.PersonId;
 import io.zitipekko.actors.model.id.RequestPolicyId;
 import io.zitipekko.actors.model.type.Identities;
 import io.zitipekko.actors.model.type.access.AccessRequests;
+import io.zitipekko.actors.model.type.access.Decider;
 import io.zitipekko.actors.model.type.access.Grants;
 import io.zitipekko.actors.model.type.access.RequestPolicies;
 import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
 import io.zitipekko.actors.model.type.people.People;
 import io.zitipekko.local.LocalNetwork;
 import io.zitipekko.local.NetworkHome;
 import io.zitipekko.management.ManagementClient;
 import io.zitipekko.overlay.TemporaryFolder;
 import io.zitipekko.provider.FakeProvider;
+import io.zitipekko.sdk.auth.TokenClaims;
+import io.zitipekko.sdk.enroll.Enrollment;
 import io.zitipekko.transport.address.FreePorts;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +61,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,14 +69,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
-/** People log in by SSO with a real browser, and decide access requests. Staff may ask, and leads approve. */
+/** People use the portal with a real browser. Staff may ask, and leads approve. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-final class ApprovalsIT {
+final class PortalIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PASSWORD = "approvals-secret";
     private static final Entity.Meta META = Entity.Meta.created(Instant.EPOCH, Map.of());
     private static final String REASON = "incident " + HOSTILE + " " + "W".repeat(150);
+
+    private static final String PHONE = "Mozilla/5.0 (Linux; Android 15; K) Chrome/140.0 Mobile Safari/537.36";
+    private static final String PC = "Mozilla/5.0 (Windows NT 10.0; Win64; x64) Chrome/140.0 Safari/537.36";
 
     private final List<String> slackMessages = new CopyOnWriteArrayList<>();
     private Browser browser;
@@ -71,6 +90,7 @@ final class ApprovalsIT {
     private String providerId;
     private Model model;
     private String dashboard;
+    private String portal;
 
     @BeforeAll
     void start() throws Exception {
@@ -101,6 +121,7 @@ final class ApprovalsIT {
         ManagementClient api = network.login("admin", PASSWORD);
         model = network.controller().context().model();
         dashboard = home.apiUrl() + "/dashboard/";
+        portal = home.apiUrl() + "/portal/";
         provider = new FakeProvider();
         provider.logins.redirectUri = dashboard;
         provider.logins.clientSecret = "client-secret";
@@ -118,6 +139,23 @@ final class ApprovalsIT {
         providerId = added.path("id").asText();
         network.createService("db " + HOSTILE, true, "db");
         network.createService("unrelated", true);
+        String config = api.create("configs", (ObjectNode) JSON.readTree(
+                        """
+                {"name": "shell", "configTypeId": "g7cIWbcGg",
+                 "data": {"protocols": ["tcp"], "addresses": ["shell.ziti", "%s.ziti"], "portRanges": [{"low": 22, "high": 22}]}}
+                """
+                                .formatted("w".repeat(60))))
+                .path("id")
+                .asText();
+        ObjectNode shell =
+                JSON.createObjectNode().put("name", "shell " + HOSTILE).put("encryptionRequired", true);
+        shell.putArray("configs").add(config);
+        network.createPolicy(
+                "service-policies",
+                "shell",
+                "Dial",
+                List.of("#group:sales"),
+                List.of("@" + api.create("services", shell).path("id").asText()));
         commit(new Change.Put<>(
                 RequestPolicies.TYPE,
                 new RequestPolicy(
@@ -151,7 +189,7 @@ final class ApprovalsIT {
         browser.run("sessionStorage.clear()");
         browser.open("about:blank");
         assertThat(browser.console())
-                .allMatch(line -> line.matches(".*/dashboard/(approver|data)/.* status of 40[014] .*"));
+                .allMatch(line -> line.matches(".*/(dashboard|portal)/data/.* status of 40[0134] .*"));
     }
 
     private void commit(Change change) {
@@ -182,7 +220,7 @@ final class ApprovalsIT {
         commit(AccessRequests.ask(
                 model.view(),
                 new AccessRequestId(name),
-                device,
+                Decider.of(model.view(), device),
                 "db " + HOSTILE,
                 Duration.ofHours(2),
                 REASON,
@@ -200,9 +238,20 @@ final class ApprovalsIT {
         browser.click("[aria-label='Log in with company']");
     }
 
+    /** Waits for the texts. The page then passes axe-core, and none of its tables must be scrolled sideways. */
+    private String fine(String... texts) {
+        String page = browser.sees(texts);
+        assertThat(browser.accessibilityViolations()).isEmpty();
+        assertThat(browser.run(
+                                "return [...document.querySelectorAll('.rows')].some(rows => rows.scrollWidth > rows.clientWidth)")
+                        .asBoolean())
+                .isFalse();
+        return page;
+    }
+
     /** Sends what the page would not offer, with the page's session. */
     private String forced(String method, String path) {
-        return browser.run("const {token} = JSON.parse(sessionStorage.getItem('ziti-pekko-approver'));"
+        return browser.run("const token = sessionStorage.getItem('ziti-pekko-portal');"
                         + " return fetch('" + path + "', {method: '" + method
                         + "', headers: {authorization: 'Bearer ' + token}})"
                         + ".then(async answer => answer.status + ' ' + await answer.text())")
@@ -212,11 +261,12 @@ final class ApprovalsIT {
     @Test
     void slacksLinkOpensTheRequestAfterTheLoginAndTheApproverApprovesIt() {
         ask("alice");
-        String link = dashboard + "approvals#alice";
+        String link = portal + "#alice";
         LocalNetwork.awaitUntil(
                 "Slack has the link", () -> slackMessages.toString().contains("<" + link + "|"));
 
-        logIn(link, "lena", "<b>leads");
+        // Release 0.3.0 has sent this form of it.
+        logIn(portal + "#alice", "lena", "<b>leads");
         browser.sees(
                 "Who alice Asked from alice on alice " + SHOWN + " Service db " + SHOWN + " For 2h",
                 "Reason " + REASON.replace(HOSTILE, SHOWN),
@@ -238,12 +288,14 @@ final class ApprovalsIT {
     void anApproverDeniesFromTheListAndSeesNothingElse() {
         ask("bob");
         browser.open(dashboard);
-        browser.sees("Decide access requests");
+        browser.sees("Open the portal");
         logIn(browser.run("return document.querySelector('main a').href").asText(), "lena", "<b>leads");
+        browser.sees("Your services", "Approvals");
+        browser.click("#approvals");
 
-        assertThat(browser.sees("bob db " + SHOWN + " 2h incident " + SHOWN)).doesNotContain("unrelated", "Services");
+        assertThat(fine("bob db " + SHOWN + " for 2h incident " + SHOWN)).doesNotContain("unrelated");
         browser.click("[href='#bob']");
-        browser.sees("Status Pending");
+        fine("Status Pending");
         browser.click("[aria-label=Deny]");
 
         browser.sees("Status Denied By lena");
@@ -251,8 +303,7 @@ final class ApprovalsIT {
         assertThat(forced("GET", "/dashboard/data/services")).startsWith("401");
         assertThat(browser.run("return document.cookie + localStorage.length").asText())
                 .isEqualTo("0");
-        assertThat(browser.run(
-                                "return fetch('approvals').then(answer => answer.headers.get('content-security-policy'))")
+        assertThat(browser.run("return fetch('.').then(answer => answer.headers.get('content-security-policy'))")
                         .asText())
                 .contains("frame-ancestors 'none'");
         browser.click("#logout");
@@ -263,11 +314,11 @@ final class ApprovalsIT {
     void anApproverCannotApproveTheirOwnRequest() {
         ask("sam");
 
-        logIn(dashboard + "approvals#sam", "sam", "<b>leads");
+        logIn(portal + "#sam", "sam", "<b>leads");
 
         assertThat(browser.sees("is your own: someone else must approve it")).doesNotContain("Approve ");
-        assertThat(forced("POST", "/dashboard/approver/requests/sam/approve"))
-                .startsWith("400")
+        assertThat(forced("POST", "/portal/data/requests/sam/approve"))
+                .startsWith("403")
                 .contains("is your own");
         assertThat(model.view().get(Grants.TYPE, new GrantId("sam"))).isEmpty();
     }
@@ -277,10 +328,10 @@ final class ApprovalsIT {
         ask("carol");
         person("nick");
 
-        logIn(dashboard + "approvals#carol", "nick", "sales");
-        assertThat(browser.sees("there is no request 'carol' that you may decide"))
+        logIn(portal + "#carol", "nick", "sales");
+        assertThat(browser.sees("There is no request 'carol' that you may decide"))
                 .doesNotContain("incident");
-        browser.click("h1 a");
+        browser.open(portal + "#/approvals");
         browser.sees("No request waits for your decision");
 
         Person nick = People.byName(model.view(), "nick").orElseThrow();
@@ -295,8 +346,98 @@ final class ApprovalsIT {
     }
 
     @Test
+    void aNewcomerAsksForAccessByKeyboardAndSeesHowToConnect() {
+        browser.emulate(1280, PC);
+        browser.prefer("dark");
+        logIn(network.home().apiUrl() + "/", "nell " + HOSTILE, "sales");
+
+        fine(
+                "You reach services from a device that has joined",
+                "shell " + SHOWN + " shell.ziti:22 ssh shell.ziti",
+                "For up to 8h");
+        browser.tabTo("Ask for db " + HOSTILE, Browser.ENTER);
+        fine("For how long");
+        browser.tabTo("For how long", "2");
+        browser.tabTo("Reason", "outage" + Browser.ENTER);
+        fine("For 2h", "Reason outage", "Status Pending", "someone else must approve it");
+        AccessRequestId id = new AccessRequestId(URI.create(browser.address()).getFragment());
+        Person lead = person("lars").withLoginGroups(Set.of("<b>leads"));
+        commit(new Change.Put<>(
+                People.TYPE, lead, People.byName(model.view(), "lars").orElseThrow()));
+        model.propose(new Proposal(
+                        AccessRequests.approve(model.view(), id, Decider.of(lead), "", Instant.now()),
+                        Proposal.Author.CONTROLLER))
+                .toCompletableFuture()
+                .join();
+
+        browser.tabTo("Services", Browser.ENTER);
+        fine("Your grants Service Until db " + SHOWN + " outage", "From lars", "for 2h Approved");
+        browser.tabTo("Add a device", Browser.ENTER);
+        fine("Ziti Desktop Edge for Windows", "PowerShell", "ziti-pekko up 'https://", "#ca=");
+        browser.tabTo("Linux", Browser.ENTER);
+        assertThat(fine("sudo ziti-pekko up 'https://")).doesNotContain("invitation");
+    }
+
+    @Test
+    void aPhoneJoinsFromTheQrCodeAndIsRenewedAndRemoved() throws Exception {
+        browser.emulate(360, PHONE);
+        browser.prefer("light");
+        browser.downloadTo(folder.path());
+        browser.open(portal + "#/add");
+        fine("Log in with company");
+        logIn(portal + "#/add", "pia", "sales");
+        assertThat(fine("Ziti Mobile Edge")).doesNotContain("ziti-pekko up");
+
+        browser.tabTo("Create an invitation", Browser.ENTER);
+        fine("It works once");
+        browser.tabTo("Save the file", Browser.ENTER);
+        browser.run("document.querySelector('.qr').scrollIntoView({block: 'center'})");
+        String token = decoded(browser.screenshot());
+        Path file = folder.path().resolve(URI.create(portal).getHost() + ".jwt");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(file).hasContent(token));
+
+        Enrollment.withOneTimeToken(token);
+        IdentityId id = new IdentityId(
+                TokenClaims.of(token).flatMap(claims -> claims.text("sub")).orElseThrow());
+        Identity identity = model.view().get(Identities.TYPE, id).orElseThrow();
+        commit(new Change.Put<>(
+                Identities.TYPE,
+                identity.withInfo(Map.of("hostname", HOSTILE, "os", HOSTILE + "W".repeat(100)), Map.of()),
+                identity));
+        Device device = model.view().get(Devices.TYPE, id).orElseThrow();
+        commit(new Change.Put<>(Devices.TYPE, device.withLastLogin(Instant.now().minus(Duration.ofDays(8))), device));
+        browser.run("dispatchEvent(new Event('refresh'))");
+        browser.sees("The device has joined");
+
+        browser.tabTo("See your services", Browser.ENTER);
+        fine("Logins to renew", "Expired Login expired", "shell.ziti:22");
+        browser.click("[aria-label^=Renew]");
+        fine("Name " + HOSTILE.substring(0, 20), "Renew only a device that you still have");
+        browser.tabTo("Renew login", Browser.ENTER);
+        fine("The login is renewed", "State Offline");
+        assertThat(LoginPeriods.isOver(model.view(), id, Instant.now())).isFalse();
+
+        browser.tabTo("Remove", Browser.ENTER);
+        browser.tabTo("Remove for good", Browser.ENTER);
+        fine("No device has joined yet");
+        assertThat(model.view().get(Identities.TYPE, id)).isEmpty();
+    }
+
+    private static String decoded(byte[] png) throws IOException, ReaderException {
+        BufferedImage image = ImageIO.read(new ByteArrayInputStream(png));
+        int width = image.getWidth();
+        int[] pixels = image.getRGB(0, 0, width, image.getHeight(), null, 0, width);
+        return new QRCodeReader()
+                .decode(
+                        new BinaryBitmap(new HybridBinarizer(new RGBLuminanceSource(width, image.getHeight(), pixels))),
+                        Map.of(DecodeHintType.TRY_HARDER, true))
+                .getText();
+    }
+
+    @Test
     void anAnswerWithAnotherStateOrNonceLogsNobodyIn() {
-        browser.open(dashboard + "approvals?code=stolen&state=other");
+        browser.open(portal + "?code=stolen&state=other");
         browser.sees("That login did not start in this tab");
 
         provider.logins.user = claims ->

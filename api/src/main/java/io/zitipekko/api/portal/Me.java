@@ -1,0 +1,35 @@
+package io.zitipekko.api.portal;
+
+import io.zitipekko.actors.model.entity.SsoProvider;
+import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.SsoProviders;
+import io.zitipekko.api.client.ClientContext;
+import io.zitipekko.api.http.ApiSettings;
+import io.zitipekko.transport.identity.RootPins;
+
+/**
+ * What each page of the portal needs to know.
+ *
+ * @param url what {@code up} takes
+ * @param signer the provider that {@code up} must name; empty if the network has only one
+ * @param apps whether their provider lets OpenZiti's apps join
+ */
+record Me(String name, boolean approver, int devices, String url, String signer, boolean apps) {
+    static Me of(Visit visit, ClientContext context) {
+        SsoProvider provider = visit.session().provider();
+        return new Me(
+                visit.person().name(),
+                RequestPolicies.hasApprover(visit.view(), visit.decider()),
+                visit.devices().size(),
+                url(context),
+                visit.view().count(SsoProviders.TYPE) > 1 ? provider.name() : "",
+                provider.allowsApps());
+    }
+
+    private static String url(ClientContext context) {
+        ApiSettings settings = context.api().settings();
+        return settings.publicUrl()
+                .orElseGet(() -> RootPins.of(context.authority().publishedRoots())
+                        .appendTo("https://" + settings.edgeApiAddress()));
+    }
+}

@@ -1,0 +1,156 @@
+package io.zitipekko.api.portal;
+
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Grant;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.entity.PolicyType;
+import io.zitipekko.actors.model.entity.RoleExpression;
+import io.zitipekko.actors.model.entity.Service;
+import io.zitipekko.actors.model.id.ServiceId;
+import io.zitipekko.actors.model.policy.UnprovenDevices;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.ServicePolicies;
+import io.zitipekko.actors.model.type.Services;
+import io.zitipekko.actors.model.type.access.Grants;
+import io.zitipekko.actors.model.type.access.RequestPolicies;
+import io.zitipekko.actors.model.type.people.DeviceNames;
+import io.zitipekko.actors.model.type.people.ReservedAttributes;
+import io.zitipekko.api.dashboard.Names;
+import io.zitipekko.api.dashboard.Search.Found;
+import io.zitipekko.api.dashboard.ServiceAddresses;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.transport.text.DayDuration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What a person may reach, and may ask for. No row tells where a service is hosted, or who else may use it. */
+final class OwnAccess {
+    /**
+     * @param only the devices that may dial it; empty if all may
+     * @param checked whether a device must pass posture checks
+     * @param refused the devices that may dial it, but cannot give the proof that its hosts demand
+     */
+    record ServiceRow(String name, Names addresses, List<String> only, boolean checked, List<String> refused) {}
+
+    /** @param device empty for a grant to the person */
+    record GrantRow(String service, String device, Instant expiresAt, String reason, String grantedBy) {}
+
+    record AskableRow(String id, String name, long longestSeconds, String longest) {}
+
+    /** @param warning why the grant would not work on each device; empty if it would */
+    record Asking(AskableRow service, String warning) {}
+
+    private OwnAccess() {}
+
+    static Found<ServiceRow> services(Visit visit) {
+        ModelView view = visit.view();
+        List<Identity> devices = visit.devices();
+        UnprovenDevices unproven = new UnprovenDevices(view);
+        Stream<ServiceId> allowed = devices.isEmpty()
+                ? ofAFirstDevice(visit)
+                : devices.stream().flatMap(device -> view.policies().services(device.id(), PolicyType.DIAL).stream());
+        return visit.search()
+                .in(
+                        byName(allowed.distinct().flatMap(id -> view.get(Services.TYPE, id).stream())),
+                        service -> Stream.concat(Stream.of(service.name()), addresses(view, service)),
+                        service -> row(visit, devices, service, unproven));
+    }
+
+    /** The policy index knows only identities. */
+    private static Stream<ServiceId> ofAFirstDevice(Visit visit) {
+        Set<String> attributes = ReservedAttributes.of(visit.person());
+        return visit.view().all(ServicePolicies.TYPE).stream()
+                .filter(policy -> policy.type() == PolicyType.DIAL
+                        && RoleExpression.selects(policy.identityRoles(), policy.semantic(), attributes))
+                .flatMap(policy -> visit.view().policies().selectedServices(policy.id()).stream());
+    }
+
+    private static ServiceRow row(Visit visit, List<Identity> devices, Service service, UnprovenDevices unproven) {
+        ModelView view = visit.view();
+        List<Identity> allowed = devices.stream()
+                .filter(device -> view.policies().allows(device.id(), service.id(), PolicyType.DIAL))
+                .toList();
+        return new ServiceRow(
+                service.name(),
+                Names.of(addresses(view, service), Names.FEW),
+                allowed.size() == devices.size() ? List.of() : hosts(visit, allowed),
+                allowed.stream().anyMatch(device -> !view.policies()
+                        .allowsUnchecked(device.id(), service.id(), PolicyType.DIAL)),
+                hosts(
+                        visit,
+                        unproven.of(visit.person().id(), service).stream()
+                                .filter(allowed::contains)
+                                .toList()));
+    }
+
+    private static List<String> hosts(Visit visit, List<Identity> devices) {
+        return devices.stream()
+                .map(device -> DeviceNames.host(visit.view(), device, visit.person()))
+                .sorted()
+                .toList();
+    }
+
+    private static Stream<String> addresses(ModelView view, Service service) {
+        return ServiceAddresses.of(view, service).dialed().stream();
+    }
+
+    /** The next to end comes first. */
+    static Found<GrantRow> grants(Visit visit) {
+        ModelView view = visit.view();
+        List<Grant> grants = new ArrayList<>(
+                view.findAll(Grants.TYPE, Grants.BY_PERSON, visit.person().id()));
+        visit.devices().forEach(device -> grants.addAll(view.findAll(Grants.TYPE, Grants.BY_IDENTITY, device.id())));
+        // Without a leader, nobody deletes a grant at its end.
+        grants.removeIf(grant -> !grant.expiresAt().isAfter(visit.now()));
+        grants.sort(Comparator.comparing(Grant::expiresAt));
+        return visit.search()
+                .page(
+                        grants,
+                        grant -> new GrantRow(
+                                Grants.serviceName(view, grant),
+                                Optional.ofNullable(grant.identityId())
+                                        .flatMap(id -> view.get(Identities.TYPE, id))
+                                        .map(device -> DeviceNames.host(view, device, visit.person()))
+                                        .orElse(""),
+                                grant.expiresAt(),
+                                grant.reason(),
+                                grant.grantedBy()));
+    }
+
+    static Found<AskableRow> askable(Visit visit) {
+        return visit.search()
+                .in(
+                        byName(RequestPolicies.askable(visit.view(), visit.decider()).stream()),
+                        service -> Stream.of(service.name()),
+                        service -> askable(visit, service).orElseThrow());
+    }
+
+    /** The answer is the same for a service that does not exist. */
+    static Asking oneAskable(Visit visit) {
+        return visit.view()
+                .get(Services.TYPE, visit.request().id("id", ServiceId::new))
+                .flatMap(service -> askable(visit, service)
+                        .map(row -> new Asking(
+                                row,
+                                new UnprovenDevices(visit.view())
+                                        .warning(visit.person().id(), service)
+                                        .orElse(""))))
+                .orElseThrow(() -> ApiErrors.notFound("there is no such service that you may ask for"));
+    }
+
+    private static Optional<AskableRow> askable(Visit visit, Service service) {
+        return RequestPolicies.longest(visit.view(), visit.decider(), service)
+                .map(longest -> new AskableRow(
+                        service.id().value(), service.name(), longest.toSeconds(), DayDuration.text(longest)));
+    }
+
+    private static List<Service> byName(Stream<Service> services) {
+        return services.sorted(Comparator.comparing(Service::name, String.CASE_INSENSITIVE_ORDER))
+                .toList();
+    }
+}

@@ -1,0 +1,168 @@
+package io.zitipekko.api.portal;
+
+import io.zitipekko.actors.controller.login.TimeOrderedIds;
+import io.zitipekko.actors.model.Change;
+import io.zitipekko.actors.model.ModelView;
+import io.zitipekko.actors.model.entity.Device;
+import io.zitipekko.actors.model.entity.Enrollment;
+import io.zitipekko.actors.model.entity.Identity;
+import io.zitipekko.actors.model.id.IdentityId;
+import io.zitipekko.actors.model.type.Identities;
+import io.zitipekko.actors.model.type.people.Apps;
+import io.zitipekko.actors.model.type.people.DeviceInvitations;
+import io.zitipekko.actors.model.type.people.DeviceNames;
+import io.zitipekko.actors.model.type.people.Devices;
+import io.zitipekko.actors.model.type.people.LoginPeriods;
+import io.zitipekko.actors.model.type.people.ReportedHost;
+import io.zitipekko.api.client.ClientContext;
+import io.zitipekko.api.client.factor.QrCode;
+import io.zitipekko.api.dashboard.Search.Found;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.management.entity.Writes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** A person's devices. The page proves no device's key, so each change concerns one device that the person has picked. */
+final class OwnDevices {
+    /** Enough to install an app first. */
+    static final Duration INVITATION_LIFETIME = Duration.ofMinutes(15);
+
+    /** @param endsAt of its login; null if no renewal would help it */
+    record Row(
+            String id,
+            String host,
+            String system,
+            String state,
+            Instant addedAt,
+            @Nullable Instant endsAt,
+            boolean endsSoon) {}
+
+    /** @param qr the code's rows, with a '1' for each dark dot */
+    record Invitation(String id, String jwt, Instant expiresAt, List<String> qr) {}
+
+    private final ClientContext context;
+    private final Writes writes;
+    private final TimeOrderedIds ids;
+
+    OwnDevices(ClientContext context) {
+        this.context = context;
+        this.writes = new Writes(context.api().model());
+        this.ids = new TimeOrderedIds(context.api().clock());
+    }
+
+    Found<Row> all(Visit visit) {
+        boolean onlyEnding = visit.request().parameter("ending").isPresent();
+        return visit.search()
+                .page(
+                        visit.devices().stream()
+                                .map(device -> row(visit, device))
+                                .filter(row -> row.endsSoon() || !onlyEnding)
+                                .sorted(Comparator.comparing(Row::addedAt))
+                                .toList(),
+                        row -> row);
+    }
+
+    Row one(Visit visit) {
+        return row(visit, named(visit, visit.view()));
+    }
+
+    private Row row(Visit visit, Identity identity) {
+        ModelView view = visit.view();
+        String hindrance = hindrance(view, identity, visit.now());
+        Instant end =
+                hindrance.isEmpty() ? LoginPeriods.end(view, identity.id()).orElse(null) : null;
+        Instant soon = visit.now().plus(LoginPeriods.notice(visit.session().provider()));
+        return new Row(
+                identity.id().value(),
+                DeviceNames.host(view, identity, visit.person()),
+                ReportedHost.of(identity).system(),
+                !hindrance.isEmpty()
+                        ? hindrance
+                        : LoginPeriods.isOver(view, identity.id(), visit.now())
+                                ? "expired"
+                                : context.fabric().isOnline(identity.id()) ? "online" : "offline",
+                identity.meta().createdAt(),
+                end,
+                end != null && !end.isAfter(soon));
+    }
+
+    /** What keeps the device out whatever its login; empty if nothing does. */
+    private static String hindrance(ModelView view, Identity identity, Instant now) {
+        if (identity.disabled(now)) {
+            return "revoked";
+        }
+        if (Apps.forbiddenBy(view, identity.id()).isPresent()) {
+            return "not allowed";
+        }
+        return DeviceInvitations.isInvited(
+                        view, view.get(Devices.TYPE, identity.id()).orElseThrow())
+                ? "invited"
+                : "";
+    }
+
+    /** The answer is the same for another person's device as for none. */
+    private static Identity named(Visit visit, ModelView view) {
+        IdentityId id = visit.request().id("id", IdentityId::new);
+        return Devices.ends(view, visit.person().id()).stream()
+                .filter(device -> device.id().equals(id))
+                .findFirst()
+                .flatMap(device -> view.get(Identities.TYPE, id))
+                .orElseThrow(() -> ApiErrors.notFound("you have no such device"));
+    }
+
+    /** The device gets no label, so that it is shown by the host name that it reports. */
+    CompletionStage<Invitation> invite(Visit visit) {
+        IdentityId id = new IdentityId(ids.next());
+        Enrollment enrollment =
+                context.sessions().enrollments().prepareDevice(id, visit.now().plus(INVITATION_LIFETIME));
+        return writes.derived(
+                        visit.author(),
+                        view -> DeviceInvitations.create(
+                                view,
+                                visit.person(),
+                                enrollment, "",
+                                visit.session().loginAt(),
+                                visit.now()))
+                .thenApply(done -> new Invitation(
+                        id.value(), enrollment.jwt(), enrollment.expiresAt(), QrCode.rows(enrollment.jwt())));
+    }
+
+    /** The new period starts with the session's login, so that a click proves no more than that login did. */
+    CompletionStage<Changed> renew(Visit visit) {
+        Instant login = visit.session().loginAt();
+        IdentityId id = named(visit, visit.view()).id();
+        return writes.derived(visit.author(), view -> {
+                    String hindrance = hindrance(view, named(visit, view), visit.now());
+                    if (!hindrance.isEmpty()) {
+                        throw ApiErrors.canNotBeUpdated(
+                                "this device is " + hindrance + ", so it has no login to renew");
+                    }
+                    Device device = view.get(Devices.TYPE, id).orElseThrow();
+                    return device.lastLogin() != null && !device.lastLogin().isBefore(login)
+                            ? List.of()
+                            : List.of(new Change.Put<>(
+                                    Devices.TYPE,
+                                    device.withLastLogin(login)
+                                            .withMeta(device.meta().touched(visit.now())),
+                                    device));
+                })
+                .thenApply(done -> {
+                    context.sessions()
+                            .loginReports()
+                            .renewal(id, visit.request().source().remoteAddress(), "");
+                    return new Changed(id.value());
+                });
+    }
+
+    CompletionStage<Changed> remove(Visit visit) {
+        return writes.derived(
+                        visit.author(),
+                        view -> List.of(new Change.Delete(
+                                Identities.TYPE, named(visit, view).id())))
+                .thenApply(done -> new Changed(visit.request().variable("id")));
+    }
+}

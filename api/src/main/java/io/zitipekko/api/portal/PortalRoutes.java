@@ -1,0 +1,120 @@
+package io.zitipekko.api.portal;
+
+import io.zitipekko.actors.controller.login.external.PortalSessions;
+import io.zitipekko.actors.controller.login.external.SsoRefusal;
+import io.zitipekko.actors.controller.work.RateLimit;
+import io.zitipekko.actors.model.id.PersonId;
+import io.zitipekko.actors.token.InvalidTokenException;
+import io.zitipekko.api.client.ClientContext;
+import io.zitipekko.api.dashboard.PageFiles;
+import io.zitipekko.api.http.ApiHandler;
+import io.zitipekko.api.http.ApiRoutes;
+import io.zitipekko.api.http.Json;
+import io.zitipekko.api.http.RequestContext;
+import io.zitipekko.api.http.answer.ApiError;
+import io.zitipekko.api.http.answer.ApiErrors;
+import io.zitipekko.api.http.answer.ApiResponse;
+import io.zitipekko.api.http.caller.Access;
+import io.zitipekko.api.request.RequestChanges;
+import io.zitipekko.transport.text.Cause;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * The portal's files, and below {@code data/} all that a person's browser can read and do. That JSON is private to the
+ * page. The session is a bearer token, never a cookie, so no other site can make a browser use it.
+ */
+public final class PortalRoutes {
+    /** The first segment of all its paths. */
+    public static final String PATH = "portal";
+
+    /** Each change is a commit, a record of the history and perhaps a message to the approvers. */
+    private static final int CHANGES_AT_ONCE = 60;
+
+    private static final Duration CHANGE_INTERVAL = Duration.ofSeconds(10);
+
+    /** Waits until this controller knows as much as the one that signed the bearer token. The handlers check that token. */
+    private static final Access OWN_CHECK = Access.ANONYMOUS;
+
+    private final ClientContext context;
+    private final PortalSessions sessions;
+    private final RateLimit<PersonId> changes;
+
+    private PortalRoutes(ClientContext context) {
+        this.context = context;
+        this.sessions = context.sessions().portal();
+        this.changes =
+                new RateLimit<>(CHANGES_AT_ONCE, CHANGE_INTERVAL, context.api().clock());
+    }
+
+    public static ApiRoutes routes(ClientContext context) {
+        return new PortalRoutes(context).routes();
+    }
+
+    private ApiRoutes routes() {
+        OwnRequests requests = new OwnRequests(new RequestChanges(context.api().model()));
+        OwnDevices devices = new OwnDevices(context);
+        return PageFiles.under(PATH, PortalRoutes.class)
+                .post("data/session", OWN_CHECK, this::logIn)
+                .get("data/me", OWN_CHECK, reading(visit -> Me.of(visit, context)))
+                .get("data/services", OWN_CHECK, reading(OwnAccess::services))
+                .get("data/grants", OWN_CHECK, reading(OwnAccess::grants))
+                .get("data/askable", OWN_CHECK, reading(OwnAccess::askable))
+                .get("data/askable/{id}", OWN_CHECK, reading(OwnAccess::oneAskable))
+                .get("data/asked", OWN_CHECK, reading(OwnRequests::made))
+                .get("data/requests", OWN_CHECK, reading(OwnRequests::waiting))
+                .get("data/requests/{id}", OWN_CHECK, reading(OwnRequests::one))
+                .post("data/requests", OWN_CHECK, changing(requests::ask))
+                .post("data/requests/{id}/approve", OWN_CHECK, changing(visit -> requests.decide(visit, true)))
+                .post("data/requests/{id}/deny", OWN_CHECK, changing(visit -> requests.decide(visit, false)))
+                .get("data/devices", OWN_CHECK, reading(devices::all))
+                .get("data/devices/{id}", OWN_CHECK, reading(devices::one))
+                .post("data/devices", OWN_CHECK, changing(devices::invite))
+                .post("data/devices/{id}/renew", OWN_CHECK, changing(devices::renew))
+                .delete("data/devices/{id}", OWN_CHECK, changing(devices::remove))
+                .build();
+    }
+
+    private CompletionStage<ApiResponse> logIn(RequestContext request) {
+        String idToken = request.bearers().stream().findFirst().orElseThrow(() -> ApiErrors.required("Authorization"));
+        return sessions.open(idToken, request.source())
+                .thenApply(token -> answer(Map.of("token", token)))
+                .exceptionallyCompose(failure -> CompletableFuture.failedStage(refusal(Cause.of(failure))));
+    }
+
+    /** Only the owner of a valid ID token learns why. */
+    private static Throwable refusal(Throwable cause) {
+        if (cause instanceof SsoRefusal) {
+            return ApiError.of("SSO_REFUSED", 401, String.valueOf(cause.getMessage()));
+        }
+        return cause instanceof InvalidTokenException ? ApiErrors.unauthorized() : cause;
+    }
+
+    private ApiHandler reading(Function<Visit, ?> read) {
+        return ApiHandler.direct(request -> answer(read.apply(visit(request))));
+    }
+
+    private ApiHandler changing(Function<Visit, CompletionStage<?>> change) {
+        return request -> {
+            Visit visit = visit(request);
+            if (!changes.take(visit.person().id())) {
+                throw ApiErrors.tooManyRequests()
+                        .because("UNHANDLED", "you have made too many changes: try again in a minute");
+            }
+            return change.apply(visit).thenApply(PortalRoutes::answer);
+        };
+    }
+
+    private Visit visit(RequestContext request) {
+        PortalSessions.Session session =
+                request.bearers().stream().findFirst().flatMap(sessions::find).orElseThrow(ApiErrors::unauthorized);
+        return new Visit(request, session, context.api().model().view());
+    }
+
+    private static ApiResponse answer(Object data) {
+        return ApiResponse.ok(Json.tree(data)).withHeader("Cache-Control", "no-store");
+    }
+}
